@@ -37,7 +37,7 @@ spring:
     hikari:
       # the engine's 8 threads, our own steps' short transactions and the pages
       maximum-pool-size: 24
-      exception-override-class-name: io.quiesce.database.ClosedDatabase
+      exception-override-class-name: io.quiesce.core.database.ClosedDatabase
   task:
     scheduling:
       pool:

@@ -1,6 +1,6 @@
 package io.quiesce;
 
-import io.quiesce.start.Start;
+import io.quiesce.app.start.Start;
 import org.springframework.boot.actuate.autoconfigure.ldap.LdapHealthContributorAutoConfiguration;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.ldap.LdapAutoConfiguration;

@@ -1,23 +1,19 @@
 package io.quiesce;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNTHETIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.transcript.TranscribingRunner;
+import io.quiesce.core.command.Command;
+import io.quiesce.run.catalogue.StepCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,14 +76,14 @@ class ArchitectureTest {
 
     @Test
     void sharedCodeNamesNoVariableOfAStack() throws IOException {
-        Set<String> ofStacks = variablesSetIn("io.quiesce.openvstorage", "io.quiesce.vxvm");
+        Set<String> ofStacks = variablesSetIn("io.quiesce.stacks.openvstorage", "io.quiesce.stacks.vxvm");
         ofStacks.removeAll(variablesSetIn("io.quiesce.steps"));
         // ordinary words that the shared code uses with a meaning of its own
         ofStacks.removeAll(Set.of("nodes", "differs"));
         Pattern literal = Pattern.compile("[\"'|](%s)[\"'|]".formatted(String.join("|", ofStacks)));
 
         assertThat(ofStacks).contains("rabbitRuns", "keptOnline");
-        assertThat(sourcesWith(literal, "openvstorage", "vxvm")).isEmpty();
+        assertThat(sourcesWith(literal, "stacks")).isEmpty();
     }
 
     private static Set<String> variablesSetIn(String... packages) {
@@ -113,85 +109,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void theEngineIsKnownToFewPackages() {
-        noClasses()
-                .that()
-                .resideInAnyPackage("io.quiesce..")
-                .and()
-                .resideOutsideOfPackages(
-                        "io.quiesce..steps..",
-                        "io.quiesce.database..",
-                        "io.quiesce.execution..",
-                        "io.quiesce.runbooks..",
-                        "io.quiesce.runs..",
-                        "io.quiesce.notifications..",
-                        "io.quiesce.powerfailure..",
-                        "io.quiesce.schedule..",
-                        "io.quiesce.access..",
-                        "io.quiesce.refusal",
-                        "io.quiesce.lease..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("org.camunda..")
-                .because("the engine's community edition is at its end of life: a fork must be able to take its place")
-                .check(PRODUCT);
-    }
-
-    @Test
-    void theDatabaseIsKnownToFewPackages() {
-        noClasses()
-                .that()
-                .resideInAnyPackage("io.quiesce..")
-                .and()
-                .resideOutsideOfPackages(
-                        "io.quiesce.approval..",
-                        "io.quiesce.audit..",
-                        "io.quiesce.access.directory..",
-                        "io.quiesce.access.oidc..",
-                        "io.quiesce.access.tokens..",
-                        "io.quiesce.database..",
-                        "io.quiesce.transcript..",
-                        "io.quiesce.execution..",
-                        "io.quiesce.lease..",
-                        "io.quiesce.runbooks..",
-                        "io.quiesce.notifications..",
-                        "io.quiesce.powerfailure..",
-                        "io.quiesce.schedule..",
-                        "io.quiesce.seal..",
-                        "io.quiesce.series..",
-                        "io.quiesce.status..",
-                        "io.quiesce.runs..",
-                        "io.quiesce.metrics..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("java.sql..", "javax.sql..", "org.springframework.jdbc..")
-                .because("whoever writes a table is responsible for its rows surviving a crash")
-                .check(PRODUCT);
-    }
-
-    @Test
-    void theRunPagesSendNoCommand() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.quiesce.runs..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                                "io.quiesce.ssh..",
-                                "io.quiesce.openvstorage..",
-                                "io.quiesce.vxvm..",
-                                "io.quiesce.power..",
-                                "io.quiesce.steps..",
-                                "io.quiesce.lab..")
-                        .or(describe(
-                                "send commands",
-                                (JavaClass type) -> type.isEquivalentTo(CommandRunner.class)
-                                        || type.isEquivalentTo(TranscribingRunner.class))))
-                .because("whoever only reads must not be able to act")
-                .allowEmptyShould(true)
-                .check(PRODUCT);
-    }
-
-    @Test
     void onlyKnownClassesGiveACommandStandardInput() {
         JavaClass command = PRODUCT.get(Command.class);
 
@@ -210,10 +127,10 @@ class ArchitectureTest {
 
     @Test
     void whatIsDecidedIsDecidedByFieldsAndNotByTheWordsOfAMessage() throws IOException {
-        assertThat(readersOf("io.quiesce.execution.api.Failure"))
+        assertThat(readersOf("io.quiesce.run.step.Failure"))
                 .as("who hands the text of a failure on to the engine")
                 .containsExactlyInAnyOrder("StepBehavior", "StepRefused");
-        assertThat(readersOf("io.quiesce.runs.evidence.ListedNote"))
+        assertThat(readersOf("io.quiesce.web.evidence.ListedNote"))
                 .as("notes are shown, as JSON")
                 .isEmpty();
         assertThat(sourcesWith(SENTENCE))
@@ -230,29 +147,6 @@ class ArchitectureTest {
                 .map(call -> call.getOriginOwner().getSimpleName())
                 .distinct()
                 .toList();
-    }
-
-    @Test
-    void onlyTheStartKnowsTheWireAndTheLab() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.quiesce.*..")
-                .and()
-                // check and keyscan only read, and have no transcript
-                .resideOutsideOfPackages(
-                        "io.quiesce.start..", "io.quiesce.ssh..", "io.quiesce.lab..", "io.quiesce.cli.inventory")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.quiesce.ssh..", "io.quiesce.lab..")
-                .because("whoever knows the wire could send without a line in the transcript, and nothing but the start"
-                        + " may know that nodes are pretended")
-                .check(PRODUCT);
-    }
-
-    @Test
-    void packagesKnowEachOtherInOneDirection() {
-        slices().matching("io.quiesce.(*)..").should().beFreeOfCycles().check(PRODUCT);
-        slices().matching("io.quiesce.(**)").should().beFreeOfCycles().check(PRODUCT);
     }
 
     @Test

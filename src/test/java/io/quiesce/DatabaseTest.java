@@ -3,9 +3,9 @@ package io.quiesce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.quiesce.transcript.Sample;
-import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.TranscriptsInMemory;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.TranscriptsInMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quiesce;
 
-import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.ToldSteps;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.run.step.ToldSteps;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;

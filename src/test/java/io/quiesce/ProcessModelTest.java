@@ -5,9 +5,9 @@ import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.quiesce;
 
 import io.quiesce.inventory.Stack;
-import io.quiesce.openvstorage.node.OpenVStorage;
-import io.quiesce.vxvm.Vxvm;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.vxvm.Vxvm;
 import java.util.List;
 
 /** The stacks that come with Quiesce, for tests without Spring. */

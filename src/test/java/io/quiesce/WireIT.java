@@ -2,12 +2,12 @@ package io.quiesce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.power.Power;
-import io.quiesce.power.Switched;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.power.Power;
+import io.quiesce.remote.power.Switched;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -1,8 +1,8 @@
 package io.quiesce.access;
 
-import io.quiesce.approval.ApprovalRules;
-import io.quiesce.approval.ClusterRules;
 import io.quiesce.inventory.ClusterRight;
+import io.quiesce.run.approval.ApprovalRules;
+import io.quiesce.run.approval.ClusterRules;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.List;

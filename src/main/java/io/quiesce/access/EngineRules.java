@@ -1,8 +1,8 @@
 package io.quiesce.access;
 
-import io.quiesce.approval.ClusterRules;
-import io.quiesce.audit.AuditLog;
-import io.quiesce.basics.Administrators;
+import io.quiesce.core.basics.Administrators;
+import io.quiesce.record.audit.AuditLog;
+import io.quiesce.run.approval.ClusterRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.quiesce.access;
 
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.basics.Starter;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
 import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.authorization.Authorization;

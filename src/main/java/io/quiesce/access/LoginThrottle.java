@@ -1,6 +1,6 @@
 package io.quiesce.access;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.quiesce.access.directory.LoginEvents.Failure;
 import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.access.directory.OneIdentity;
 import io.quiesce.access.directory.PasswordDirectory;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 /**
  * Who may do what: logins, the groups and their rights.
  *
- * <p>This package may know Camunda, Spring and the types of the API. It sends no command, and its only tables are
+ * <p>It sends no command, and its only tables are
  * those of tokens and single sign-on.
  *
  * <ul>

@@ -1,9 +1,9 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.database.DatabaseTrouble;
-import io.quiesce.execution.Work;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
+import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.run.execution.Work;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import java.util.List;
 import java.util.Set;

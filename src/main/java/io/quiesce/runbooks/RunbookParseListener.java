@@ -1,9 +1,11 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.execution.Work;
-import io.quiesce.execution.api.Step;
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.execution.Work;
+import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
@@ -12,8 +14,6 @@ import io.quiesce.runbooks.questions.StandingApprovals;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.StepReference;
-import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.decisions.Question;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.DelegateExecution;

@@ -1,8 +1,10 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.basics.Starter;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.RefusedAttempts;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
@@ -12,8 +14,6 @@ import io.quiesce.runbooks.refusals.RefusalInterceptor;
 import io.quiesce.runbooks.refusals.TextLimits;
 import io.quiesce.runbooks.tasks.AnsweredForms;
 import io.quiesce.runbooks.tasks.AnsweredTasks;
-import io.quiesce.transcript.RefusedAttempts;
-import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

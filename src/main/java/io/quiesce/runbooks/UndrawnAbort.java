@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.transcript.AbortedRuns;
-import io.quiesce.transcript.RecordedAbort;
+import io.quiesce.record.transcript.AbortedRuns;
+import io.quiesce.record.transcript.RecordedAbort;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;

@@ -2,7 +2,7 @@
  * The service tasks and the drain that all stacks share.
  *
  * <p>Each service task is one small class: it reads its inputs, calls one verb and translates the outcome. Its
- * {@link io.quiesce.execution.api.StepContext} has what most steps need, so it injects only what is its own. The
+ * {@link io.quiesce.run.step.StepContext} has what most steps need, so it injects only what is its own. The
  * class, the bean and the label in the diagram have the same words. The package knows {@code command}, {@code hosts},
  * {@code inventory}, {@code lease}, {@code plan}, {@code power}, {@code runbooks}, {@code transcript} and
  * {@code execution}. It knows no stack: each stack provides a {@code StackSupport}.
@@ -21,7 +21,7 @@
  * <p>What an editor sees of a step:
  *
  * <ul>
- *   <li>{@link io.quiesce.execution.api.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
+ *   <li>{@link io.quiesce.run.step.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
  *       code. The test sees names and no conditions: a variable that a step sets in only one branch counts as set. It
  *       finds a name only as a literal, in {@code context.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
  *   <li>The element templates and the reference pages are generated from the descriptions. They are checked in,

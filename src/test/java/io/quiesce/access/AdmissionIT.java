@@ -3,11 +3,11 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.api.Routes;
-import io.quiesce.audit.AuditEntry;
-import io.quiesce.audit.AuditInMemory;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.basics.Json;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.AuditInMemory;
+import io.quiesce.record.audit.AuditKind;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

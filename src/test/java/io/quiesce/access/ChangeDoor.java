@@ -2,7 +2,7 @@ package io.quiesce.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

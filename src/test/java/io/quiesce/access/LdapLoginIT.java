@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
 import io.quiesce.access.ldap.TestDirectory;
-import io.quiesce.api.Routes;
-import io.quiesce.audit.AuditEntry;
+import io.quiesce.core.api.Routes;
+import io.quiesce.record.audit.AuditEntry;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

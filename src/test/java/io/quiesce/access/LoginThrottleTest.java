@@ -2,7 +2,7 @@ package io.quiesce.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
 import io.quiesce.access.oidc.MockProvider;
-import io.quiesce.api.Routes;
-import io.quiesce.audit.AuditEntry;
-import io.quiesce.audit.AuditInMemory;
-import io.quiesce.audit.AuditKind;
+import io.quiesce.core.api.Routes;
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.AuditInMemory;
+import io.quiesce.record.audit.AuditKind;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
-import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
-import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.decisions.RecordedDecision;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.RecordedDecision;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -12,7 +12,7 @@ import io.quiesce.Part;
 import io.quiesce.access.ldap.Slapd;
 import io.quiesce.access.oidc.Keycloak;
 import io.quiesce.access.oidc.MockProvider;
-import io.quiesce.api.Routes;
+import io.quiesce.core.api.Routes;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.api.IssuedToken;
-import io.quiesce.api.Routes;
-import io.quiesce.api.TokenRequest;
-import io.quiesce.basics.Json;
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.api.IssuedToken;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.basics.ServiceAccounts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -4,10 +4,10 @@ import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.Quiesce;
-import io.quiesce.api.IssuedToken;
-import io.quiesce.api.Routes;
-import io.quiesce.api.TokenRequest;
-import io.quiesce.basics.Json;
+import io.quiesce.core.api.IssuedToken;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.basics.Json;
 import io.quiesce.runbooks.TestDiagrams;
 import io.quiesce.runbooks.questions.Respondent;
 import java.net.http.HttpResponse;

@@ -3,8 +3,8 @@ package io.quiesce.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.NodeSelector.NodeSelection;
-import io.quiesce.openvstorage.node.OpenVStorage;
-import io.quiesce.vxvm.Vxvm;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.vxvm.Vxvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.quiesce.lab;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptCall;
-import io.quiesce.command.ScriptDelivery;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.Script;
+import io.quiesce.core.command.ScriptCall;
+import io.quiesce.core.command.ScriptDelivery;
+import io.quiesce.core.command.Target;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

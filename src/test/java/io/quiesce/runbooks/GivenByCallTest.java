@@ -2,7 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.GivenByCall;
+import io.quiesce.run.execution.GivenByCall;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

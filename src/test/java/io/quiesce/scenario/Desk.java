@@ -2,7 +2,7 @@ package io.quiesce.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

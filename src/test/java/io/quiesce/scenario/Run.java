@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.execution.api.FailureAssert;
-import io.quiesce.execution.api.FailureReason;
+import io.quiesce.run.step.FailureAssert;
+import io.quiesce.run.step.FailureReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

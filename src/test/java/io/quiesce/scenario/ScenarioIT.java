@@ -3,10 +3,10 @@ package io.quiesce.scenario;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

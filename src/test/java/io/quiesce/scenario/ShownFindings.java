@@ -2,8 +2,8 @@ package io.quiesce.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.Json;
-import io.quiesce.plan.FindingCode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.FindingCode;
 import io.quiesce.runbooks.approval.ShownFinding;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,10 +3,10 @@ package io.quiesce.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.transcript.Origin;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Origin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

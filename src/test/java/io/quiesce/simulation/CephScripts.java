@@ -5,11 +5,11 @@ import static io.quiesce.simulation.CephState.LEDGER;
 import static io.quiesce.simulation.CephState.MONITORS;
 import static io.quiesce.simulation.CephState.OSDS;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Output;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
 import io.quiesce.simulation.CephState.Daemon;
 import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.ScriptedCeph;

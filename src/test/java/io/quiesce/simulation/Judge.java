@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import io.quiesce.command.Command;
+import io.quiesce.core.command.Command;
 import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.Fault;
 import java.util.ArrayList;

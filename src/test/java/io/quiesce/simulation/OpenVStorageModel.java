@@ -4,12 +4,12 @@ import static io.quiesce.story.ScriptedOpenVStorage.BACKEND;
 import static io.quiesce.story.ScriptedOpenVStorage.MASTERS;
 import static io.quiesce.story.ScriptedOpenVStorage.STORAGE_NODES;
 
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import io.quiesce.story.ScriptedOpenVStorage;
-import io.quiesce.transcript.Origin;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

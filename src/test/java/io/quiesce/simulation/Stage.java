@@ -2,15 +2,15 @@ package io.quiesce.simulation;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.reload.InventoryPoll;
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.StateAfterRuns;
+import io.quiesce.automation.status.StatusRuns;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.run.reload.InventoryPoll;
+import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.MovableClock;
-import io.quiesce.status.ClusterStatus;
-import io.quiesce.status.StateAfterRuns;
-import io.quiesce.status.StatusRuns;
 import io.quiesce.story.StoryWire;
 import io.quiesce.story.Timeline;
 import io.quiesce.story.Ups;

@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.Target;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.api.FailureReason;
-import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
-import io.quiesce.steps.series.SeriesFailureReason;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.steps.children.SeriesFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

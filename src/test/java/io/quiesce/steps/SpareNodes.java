@@ -1,9 +1,9 @@
 package io.quiesce.steps;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.plan.Finding;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.MayStop;
 import java.util.Collection;
 import java.util.List;

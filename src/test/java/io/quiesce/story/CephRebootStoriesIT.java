@@ -3,9 +3,9 @@ package io.quiesce.story;
 import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.changes.OpenChanges;
-import io.quiesce.plan.OpenChange;
-import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.steps.machines.HostCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -2,8 +2,8 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.series.TurnProgress;
-import io.quiesce.steps.series.SeriesCode;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.steps.children.SeriesCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

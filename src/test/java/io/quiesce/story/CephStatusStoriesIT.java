@@ -1,14 +1,14 @@
 package io.quiesce.story;
 
-import static io.quiesce.plan.ClusterState.Service.DEGRADED;
-import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
-import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
+import static io.quiesce.core.facts.ClusterState.Service.DEGRADED;
+import static io.quiesce.core.facts.ClusterState.Service.SERVES_DATA;
+import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.changes.OpenChanges;
-import io.quiesce.plan.CheckResult;
-import io.quiesce.plan.ClusterState;
-import io.quiesce.plan.OpenChange;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.run.changes.OpenChanges;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

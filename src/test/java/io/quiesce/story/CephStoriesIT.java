@@ -2,8 +2,8 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.hosts.BmcCode;
-import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.machines.BmcCode;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.Part;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Output;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
 import io.quiesce.steps.support.StepFailureReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;

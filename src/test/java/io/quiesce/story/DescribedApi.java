@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion.VersionFlag;
-import io.quiesce.api.Routes;
+import io.quiesce.core.api.Routes;
 import io.quiesce.scenario.Desk;
 import java.util.Set;
 import java.util.TreeSet;

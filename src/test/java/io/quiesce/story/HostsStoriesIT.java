@@ -2,7 +2,7 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Map;

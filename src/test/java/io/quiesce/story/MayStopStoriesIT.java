@@ -3,12 +3,12 @@ package io.quiesce.story;
 import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.Target;
-import io.quiesce.plan.CheckStatus;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.steps.plan.PlanBody;
+import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.support.ApplicationCode;
 import java.io.IOException;
 import java.time.Clock;

@@ -3,8 +3,8 @@ package io.quiesce.story;
 import static io.quiesce.steps.support.StepFailureReason.STACK_PACKAGES_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.hosts.PackageManager;
-import io.quiesce.steps.hosts.PatchCode;
+import io.quiesce.remote.hosts.PackageManager;
+import io.quiesce.steps.machines.PatchCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -13,11 +13,11 @@ import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 import static io.quiesce.steps.support.StepFailureReason.UNITS_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lease.NodeReboot;
-import io.quiesce.lease.NodeReboots;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.steps.hosts.HostCode;
-import io.quiesce.steps.hosts.PatchCode;
+import io.quiesce.steps.machines.HostCode;
+import io.quiesce.steps.machines.PatchCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,15 +1,15 @@
 package io.quiesce.story;
 
-import static io.quiesce.reload.InventoryOnDisk.cluster;
-import static io.quiesce.reload.InventoryOnDisk.site;
-import static io.quiesce.reload.InventoryOnDisk.text;
-import static io.quiesce.reload.InventoryOnDisk.write;
+import static io.quiesce.run.reload.InventoryOnDisk.cluster;
+import static io.quiesce.run.reload.InventoryOnDisk.site;
+import static io.quiesce.run.reload.InventoryOnDisk.text;
+import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.inventory.Inventory;
-import io.quiesce.reload.InventoryPoll;
+import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static io.quiesce.steps.support.StepFailureReason.PATCH_KILLED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.CommandResult.TimedOut;
-import io.quiesce.command.Output;
-import io.quiesce.steps.changes.OpenChangeCode;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.Output;
+import io.quiesce.steps.openchanges.OpenChangeCode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

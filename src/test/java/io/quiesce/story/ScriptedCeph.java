@@ -1,10 +1,10 @@
 package io.quiesce.story;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Output;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;

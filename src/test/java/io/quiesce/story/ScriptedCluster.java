@@ -1,16 +1,16 @@
 package io.quiesce.story;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.ConnectionLost;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Output;
-import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.vxvm.probes.Framed;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.stacks.vxvm.probes.Framed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.quiesce.story;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Json;
-import io.quiesce.command.CommandResult;
-import io.quiesce.vxvm.probes.Framed;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.stacks.vxvm.probes.Framed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

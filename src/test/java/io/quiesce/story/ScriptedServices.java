@@ -1,8 +1,8 @@
 package io.quiesce.story;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.Sections;
-import io.quiesce.vxvm.probes.Framed;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Sections;
+import io.quiesce.stacks.vxvm.probes.Framed;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

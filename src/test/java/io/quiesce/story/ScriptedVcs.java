@@ -1,7 +1,7 @@
 package io.quiesce.story;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.vxvm.probes.Framed;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.stacks.vxvm.probes.Framed;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;

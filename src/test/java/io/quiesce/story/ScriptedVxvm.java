@@ -1,8 +1,8 @@
 package io.quiesce.story;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.vxvm.Samples;
-import io.quiesce.vxvm.probes.Framed;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.stacks.vxvm.Samples;
+import io.quiesce.stacks.vxvm.probes.Framed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

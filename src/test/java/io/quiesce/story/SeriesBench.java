@@ -2,12 +2,12 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.bench.Growth;
-import io.quiesce.series.TurnState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

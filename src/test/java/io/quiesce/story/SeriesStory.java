@@ -1,13 +1,13 @@
 package io.quiesce.story;
 
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.ChildRuns;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesControl;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Run;
-import io.quiesce.series.Series;
-import io.quiesce.series.SeriesControl;
-import io.quiesce.series.SeriesStore;
-import io.quiesce.series.TurnProgress;
-import io.quiesce.series.TurnState;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

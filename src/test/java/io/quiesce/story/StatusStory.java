@@ -2,12 +2,12 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.CheckResult;
-import io.quiesce.plan.ClusterState;
-import io.quiesce.status.ClusterStatus;
-import io.quiesce.status.StateAfterRuns;
-import io.quiesce.status.StatusRuns;
-import io.quiesce.transcript.Cautions;
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.StateAfterRuns;
+import io.quiesce.automation.status.StatusRuns;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.record.transcript.Cautions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Json;
-import io.quiesce.execution.api.FailureAssert;
-import io.quiesce.execution.api.FailureReason;
+import io.quiesce.core.basics.Json;
+import io.quiesce.run.step.FailureAssert;
+import io.quiesce.run.step.FailureReason;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;

@@ -1,11 +1,11 @@
 package io.quiesce.story;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.transcript.SeenNodes;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.SeenNodes;
 import org.springframework.context.annotation.Primary;
 
 /** Replaces SSH and the BMCs of the shared engine with the hosts of the current story. */

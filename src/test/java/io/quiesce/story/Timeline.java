@@ -2,9 +2,9 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.ManualWork;
+import io.quiesce.record.transcript.ManualWords;
+import io.quiesce.run.execution.ManualWork;
 import io.quiesce.scenario.MovableClock;
-import io.quiesce.transcript.ManualWords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -1,6 +1,6 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.basics.Administrators;
+import io.quiesce.core.basics.Administrators;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

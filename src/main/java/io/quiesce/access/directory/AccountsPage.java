@@ -1,8 +1,8 @@
 package io.quiesce.access.directory;
 
 import io.quiesce.access.tokens.TokenUse;
-import io.quiesce.basics.Administrators;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.basics.Administrators;
+import io.quiesce.core.refusal.RequestRefused;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.stereotype.Controller;

@@ -2,10 +2,10 @@ package io.quiesce.access.directory;
 
 import io.quiesce.access.directory.DirectoryPerson.Standing;
 import io.quiesce.access.directory.NotAdmitted.Reason;
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
-import io.quiesce.basics.Starter;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.basics.Sha256;
+import io.quiesce.core.basics.Sha256;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

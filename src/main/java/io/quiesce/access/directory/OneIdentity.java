@@ -1,6 +1,6 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.basics.SamePerson;
+import io.quiesce.core.basics.SamePerson;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import java.util.Optional;
 
 /** A directory that checks passwords. */

@@ -1,6 +1,6 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.basics.Durations;
+import io.quiesce.core.basics.Durations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretFetcher;
 import java.time.Clock;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;

@@ -2,8 +2,8 @@ package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.basics.DaemonThreads;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.refusal.RequestRefused;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.basics.CaFile;
+import io.quiesce.core.basics.CaFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.SecretSetting;
 import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.basics.Durations;
+import io.quiesce.core.basics.Durations;
 import io.quiesce.inventory.SecretSource;
 import java.time.Duration;
 import java.util.List;

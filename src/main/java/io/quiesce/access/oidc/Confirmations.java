@@ -5,7 +5,7 @@ import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.SsoSettings;
 import io.quiesce.access.oidc.OidcFailure.Reason;
 import io.quiesce.access.oidc.RefreshTokens.Row;
-import io.quiesce.basics.DaemonThreads;
+import io.quiesce.core.basics.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

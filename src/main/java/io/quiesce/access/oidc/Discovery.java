@@ -2,9 +2,9 @@ package io.quiesce.access.oidc;
 
 import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.access.oidc.OidcFailure.Reason;
-import io.quiesce.basics.CaFile;
-import io.quiesce.secrets.SecretFetcher;
-import io.quiesce.secrets.SecretUnavailable;
+import io.quiesce.core.basics.CaFile;
+import io.quiesce.remote.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretUnavailable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.SsoSettings;
 import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretFetcher;
 import java.time.Clock;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

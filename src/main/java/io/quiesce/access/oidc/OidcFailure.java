@@ -1,6 +1,6 @@
 package io.quiesce.access.oidc;
 
-import io.quiesce.basics.SecretMask;
+import io.quiesce.core.basics.SecretMask;
 import java.util.Objects;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpStatus;

@@ -1,6 +1,6 @@
 package io.quiesce.access.oidc;
 
-import io.quiesce.basics.Sha256;
+import io.quiesce.core.basics.Sha256;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

@@ -1,8 +1,8 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.basics.Administrators;
-import io.quiesce.basics.ServiceAccounts;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.basics.Administrators;
+import io.quiesce.core.basics.ServiceAccounts;
+import io.quiesce.core.refusal.RequestRefused;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

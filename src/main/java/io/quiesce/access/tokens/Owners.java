@@ -1,7 +1,7 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.basics.ServiceAccounts;
-import io.quiesce.basics.Sha256;
+import io.quiesce.core.basics.ServiceAccounts;
+import io.quiesce.core.basics.Sha256;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;

@@ -1,9 +1,9 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.api.IssuedToken;
-import io.quiesce.api.Routes;
-import io.quiesce.api.TokenEntry;
-import io.quiesce.api.TokenRequest;
+import io.quiesce.core.api.IssuedToken;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.api.TokenEntry;
+import io.quiesce.core.api.TokenRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import java.util.List;

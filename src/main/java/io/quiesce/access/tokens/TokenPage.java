@@ -1,8 +1,8 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.api.IssuedToken;
-import io.quiesce.api.TokenRequest;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.api.IssuedToken;
+import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.refusal.RequestRefused;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.security.core.Authentication;
 import org.springframework.stereotype.Controller;

@@ -1,15 +1,15 @@
 package io.quiesce.access.tokens;
 
 import io.quiesce.access.tokens.TokenRows.Row;
-import io.quiesce.api.IssuedToken;
-import io.quiesce.api.TokenEntry;
-import io.quiesce.api.TokenEntry.State;
-import io.quiesce.api.TokenRequest;
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
-import io.quiesce.basics.Sha256;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.api.IssuedToken;
+import io.quiesce.core.api.TokenEntry;
+import io.quiesce.core.api.TokenEntry.State;
+import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.DateTimeException;

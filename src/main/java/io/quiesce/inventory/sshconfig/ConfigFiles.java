@@ -1,6 +1,6 @@
 package io.quiesce.inventory.sshconfig;
 
-import io.quiesce.basics.Wildcards;
+import io.quiesce.core.basics.Wildcards;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

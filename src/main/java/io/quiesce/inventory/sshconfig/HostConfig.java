@@ -1,6 +1,6 @@
 package io.quiesce.inventory.sshconfig;
 
-import io.quiesce.basics.Wildcards;
+import io.quiesce.core.basics.Wildcards;
 import io.quiesce.inventory.Address;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
 import io.quiesce.inventory.SshOptions.LoginKeys;

@@ -1,6 +1,6 @@
 package io.quiesce.inventory.sshconfig;
 
-import io.quiesce.basics.Wildcards;
+import io.quiesce.core.basics.Wildcards;
 import io.quiesce.inventory.sshconfig.ConfigFiles.ConfigSection;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;

@@ -1,6 +1,6 @@
 package io.quiesce.inventory.yaml;
 
-import io.quiesce.command.FilledLine;
+import io.quiesce.core.command.FilledLine;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Node;
 import java.util.HashMap;

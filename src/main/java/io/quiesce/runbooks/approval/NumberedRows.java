@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.approval;
 
-import io.quiesce.plan.StepKind;
+import io.quiesce.core.facts.StepKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.StepKind;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.StepKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

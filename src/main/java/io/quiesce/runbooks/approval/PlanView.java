@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quiesce.basics.Durations;
-import io.quiesce.basics.Json;
-import io.quiesce.lease.Lease;
-import io.quiesce.plan.Canonical;
-import io.quiesce.plan.Finding;
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.run.lease.Lease;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.approval;
 
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
-import io.quiesce.lease.PlannedActs;
-import io.quiesce.lease.Plans;
-import io.quiesce.lease.StoredPlan;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.PlannedActs;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;

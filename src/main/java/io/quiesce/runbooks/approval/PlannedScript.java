@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.approval;
 
-import io.quiesce.command.Script;
+import io.quiesce.core.command.Script;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quiesce.plan.CheckResult;
-import io.quiesce.plan.CheckResult.Item;
-import io.quiesce.plan.CheckStatus;
-import io.quiesce.plan.FindingSeverity;
-import io.quiesce.plan.RecordedCheck;
-import io.quiesce.plan.Remedy;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckResult.Item;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.core.facts.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

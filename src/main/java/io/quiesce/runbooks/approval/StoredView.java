@@ -2,10 +2,10 @@ package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.basics.Json;
-import io.quiesce.plan.CheckCode;
-import io.quiesce.plan.Naming;
-import io.quiesce.plan.RecordedCheck;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.RecordedCheck;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

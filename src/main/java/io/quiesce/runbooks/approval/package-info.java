@@ -1,8 +1,6 @@
 /**
  * The plan as an approver reads it, for all stacks. It is stored whole with the plan, and is read from there for every
  * page and form, because an editor controls process variables and forms.
- *
- * <p>This package may know {@code plan} and {@code lease}, but not the engine.
  */
 @NullMarked
 package io.quiesce.runbooks.approval;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.plan.FindingCode;
-import io.quiesce.plan.FindingTemplate;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
 import java.util.List;
 
 /** The findings about the diagrams of a run and the steps that an editor drew. */

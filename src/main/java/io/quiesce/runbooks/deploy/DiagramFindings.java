@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.plan.Finding;
+import io.quiesce.core.facts.Finding;
 import java.util.List;
 
 /** Supplies findings about the diagrams of a run, for the person who approves its plan. */

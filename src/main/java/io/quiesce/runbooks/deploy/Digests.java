@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.plan.Canonical;
+import io.quiesce.core.facts.Canonical;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.plan.Finding;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.checks.ReviewedException;
 import io.quiesce.runbooks.rules.model.Submission;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.audit.AuditLog;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.audit.AuditLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

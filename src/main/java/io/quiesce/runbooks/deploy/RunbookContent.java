@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.basics.Json;
-import io.quiesce.plan.Canonical;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.Canonical;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.runbooks.deploy.DeploymentNeed.Active;
 import io.quiesce.runbooks.deploy.DeploymentOutcome.RetryLater;
 import io.quiesce.runbooks.deploy.DeploymentOutcome.Undeployable;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.files;
 
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptNames;
+import io.quiesce.core.command.Script;
+import io.quiesce.core.command.ScriptNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Collection;

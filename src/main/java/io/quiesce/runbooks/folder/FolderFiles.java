@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.command.ScriptNames;
-import io.quiesce.plan.Canonical;
+import io.quiesce.core.command.ScriptNames;
+import io.quiesce.core.facts.Canonical;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;

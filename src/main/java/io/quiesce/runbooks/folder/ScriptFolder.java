@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.command.ScriptNames;
+import io.quiesce.core.command.ScriptNames;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.Limit;
 import io.quiesce.runbooks.files.LimitExceeded;

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.forms;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.forms;
 
-import io.quiesce.basics.FurtherLines;
+import io.quiesce.core.basics.FurtherLines;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

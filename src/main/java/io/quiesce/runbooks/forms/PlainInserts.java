@@ -2,7 +2,7 @@ package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

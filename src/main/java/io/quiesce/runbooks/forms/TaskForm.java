@@ -2,7 +2,7 @@ package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.execution.StepBehavior;
-import io.quiesce.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.execution.StepBehavior;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

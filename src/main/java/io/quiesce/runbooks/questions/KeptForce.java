@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
-import io.quiesce.transcript.decisions.ForceToConfirm;
-import io.quiesce.transcript.decisions.ForcefulDecision;
-import io.quiesce.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.ForceToConfirm;
+import io.quiesce.record.transcript.decisions.ForcefulDecision;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

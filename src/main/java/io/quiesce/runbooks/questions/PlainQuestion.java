@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.plan.Naming;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.forms.FormPartKind;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.runbooks.approval.PlanViews;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.TaskForm;
-import io.quiesce.transcript.decisions.Question;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.basics.SamePerson;
+import io.quiesce.core.basics.SamePerson;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.basics.SamePerson;
-import io.quiesce.basics.ServiceAccounts;
-import io.quiesce.basics.Starter;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.ServiceAccounts;
+import io.quiesce.core.basics.Starter;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.approval.ClusterRules;
-import io.quiesce.basics.SamePerson;
-import io.quiesce.lease.Leases;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lease.Leases;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.transcript.decisions.Question;
-import io.quiesce.transcript.decisions.ReleasedDecisions;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.ReleasedDecisions;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;

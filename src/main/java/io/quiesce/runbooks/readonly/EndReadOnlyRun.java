@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.readonly;
 
-import io.quiesce.database.TransientErrors;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.ReadOnlyRun;
-import io.quiesce.lease.ReadOnlyRuns;
-import io.quiesce.plan.Readiness;
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.core.facts.Readiness;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import java.time.Duration;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.RuntimeService;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.readonly;
 
-import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.run.lease.ReadOnlyRun;
 
 /** A callback for the end of a read-only run, however it ends. It runs once, in the transaction that ends the run. */
 @FunctionalInterface

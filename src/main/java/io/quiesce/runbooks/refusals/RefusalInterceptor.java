@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.refusals;
 
-import io.quiesce.refusal.RequestRefused;
-import io.quiesce.refusal.RequestRefused.Attempt;
-import io.quiesce.transcript.RefusedAttempts;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused.Attempt;
+import io.quiesce.record.transcript.RefusedAttempts;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.refusals;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

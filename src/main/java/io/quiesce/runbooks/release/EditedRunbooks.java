@@ -1,13 +1,13 @@
 package io.quiesce.runbooks.release;
 
-import io.quiesce.approval.ClusterRules;
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
-import io.quiesce.basics.SamePerson;
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
+import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.ReleaseState.SignatureKind;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;

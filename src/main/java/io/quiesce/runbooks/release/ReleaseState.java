@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.release;
 
-import io.quiesce.basics.SamePerson;
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.ServiceAccounts;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

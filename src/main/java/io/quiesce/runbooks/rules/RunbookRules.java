@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.rules.checks.Abandonment;
 import io.quiesce.runbooks.rules.checks.AbortRules;
 import io.quiesce.runbooks.rules.checks.CallRules;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.sandbox;
 
-import io.quiesce.execution.GivenByCall;
+import io.quiesce.run.execution.GivenByCall;
 import io.quiesce.runbooks.rules.checks.StoredTextKind;
 import io.quiesce.runbooks.rules.model.AllowedMarkup;
 import java.util.List;

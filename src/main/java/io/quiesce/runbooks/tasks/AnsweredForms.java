@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.tasks;
 
-import io.quiesce.execution.catalogue.StepVariables;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.runbooks.forms.FormValues;
 import io.quiesce.runbooks.forms.PlainInserts;
 import io.quiesce.runbooks.questions.KeptForce;
-import io.quiesce.transcript.Transcript;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

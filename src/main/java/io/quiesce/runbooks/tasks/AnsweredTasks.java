@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.tasks;
 
-import io.quiesce.execution.catalogue.StepVariables;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.transcript.Transcript;
 import java.io.InputStream;
 import java.util.Collection;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.tasks;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.TaskRun;
 import java.util.Optional;
 import org.camunda.bpm.engine.impl.cmd.ClaimTaskCmd;

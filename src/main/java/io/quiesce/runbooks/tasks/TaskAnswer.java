@@ -1,13 +1,13 @@
 package io.quiesce.runbooks.tasks;
 
-import io.quiesce.database.TransientErrors;
-import io.quiesce.execution.catalogue.StepVariables;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.ShownValues;
 import io.quiesce.runbooks.questions.TaskRights;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.transcript.Transcript;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,9 +1,9 @@
 package io.quiesce.runbooks.tasks;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.runbooks.questions.TaskRights;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.transcript.Transcript;
 import java.util.Objects;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;

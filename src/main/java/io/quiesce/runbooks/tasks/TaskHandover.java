@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.tasks;
 
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.runbooks.questions.TaskRights;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.transcript.Transcript;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.history.UserOperationLogEntry;
 import org.camunda.bpm.engine.impl.cmd.AssignTaskCmd;

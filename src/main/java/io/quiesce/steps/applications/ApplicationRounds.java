@@ -1,10 +1,10 @@
 package io.quiesce.steps.applications;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.SentChanges;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
+import io.quiesce.run.execution.SentChanges;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;

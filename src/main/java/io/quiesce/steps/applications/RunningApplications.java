@@ -1,13 +1,13 @@
 package io.quiesce.steps.applications;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
-import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
-import io.quiesce.hosts.Applications;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
-import io.quiesce.plan.Finding;
+import io.quiesce.remote.hosts.Applications;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.RunScope;

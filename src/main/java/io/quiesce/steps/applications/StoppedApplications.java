@@ -1,13 +1,13 @@
 package io.quiesce.steps.applications;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.changes.OpenChanges;
-import io.quiesce.execution.changes.OpenChanges.Entry;
-import io.quiesce.hosts.Applications;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Application;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.OpenChange;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.changes.OpenChanges.Entry;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ApplicationCode;
 import java.util.ArrayList;
 import java.util.Collection;

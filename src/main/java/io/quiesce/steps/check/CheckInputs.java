@@ -1,11 +1,11 @@
 package io.quiesce.steps.check;
 
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.InputHelp;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.plan.CheckOrder;
-import io.quiesce.plan.FindingSeverity;
+import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import java.time.Duration;
 import java.util.List;

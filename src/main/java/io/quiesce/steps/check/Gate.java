@@ -3,11 +3,11 @@ package io.quiesce.steps.check;
 import static io.quiesce.steps.support.StepFailureReason.CHECK_FAILED;
 import static java.util.stream.Collectors.joining;
 
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.plan.CheckResult;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.RecordedCheck;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.quiesce.steps.check;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.steps.support.SharedSteps;
-import io.quiesce.transcript.decisions.Decision;
-import io.quiesce.transcript.decisions.DecisionScope;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 

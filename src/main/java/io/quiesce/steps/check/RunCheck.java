@@ -1,9 +1,9 @@
 package io.quiesce.steps.check;
 
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import org.springframework.stereotype.Component;
 

@@ -1,15 +1,15 @@
 package io.quiesce.steps.disruption;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
-import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.CheckOutput;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckResult;
 import io.quiesce.inventory.Application;
-import io.quiesce.plan.CheckResult;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import java.util.Optional;

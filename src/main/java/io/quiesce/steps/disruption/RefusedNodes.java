@@ -1,11 +1,11 @@
 package io.quiesce.steps.disruption;
 
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.FailedTry;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.decisions.Decision;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

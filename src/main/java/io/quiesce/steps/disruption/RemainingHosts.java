@@ -1,10 +1,10 @@
 package io.quiesce.steps.disruption;
 
-import io.quiesce.plan.CheckResult;
-import io.quiesce.plan.CheckResult.Item;
-import io.quiesce.plan.CheckStatus;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckResult.Item;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.ApplicationFindings;
 import java.util.ArrayList;

@@ -2,17 +2,17 @@ package io.quiesce.steps.disruption;
 
 import static java.util.function.Predicate.not;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.ChildRuns;
-import io.quiesce.lease.Plans;
-import io.quiesce.plan.Finding;
-import io.quiesce.series.Series;
-import io.quiesce.series.SeriesStore;
-import io.quiesce.series.TurnProgress;
-import io.quiesce.series.TurnState;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;

@@ -2,10 +2,10 @@ package io.quiesce.steps.drain;
 
 import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.StepRefused;
-import io.quiesce.transcript.Decisions;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
 import java.util.Set;
 
 /** The check with which every forceful step begins. */

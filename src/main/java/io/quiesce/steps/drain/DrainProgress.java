@@ -1,7 +1,7 @@
 package io.quiesce.steps.drain;
 
+import io.quiesce.record.transcript.Sample;
 import io.quiesce.steps.support.Pauses;
-import io.quiesce.transcript.Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quiesce.steps.drain;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.quiesce.plan.Naming;
-import io.quiesce.plan.RemainingItem;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.RemainingItem;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

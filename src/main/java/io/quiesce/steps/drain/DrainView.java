@@ -1,14 +1,14 @@
 package io.quiesce.steps.drain;
 
-import io.quiesce.basics.Durations;
-import io.quiesce.plan.Naming;
-import io.quiesce.plan.Remainder;
-import io.quiesce.plan.RemainingCount;
-import io.quiesce.plan.RemainingItem;
-import io.quiesce.plan.TimeFormat;
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.Remainder;
+import io.quiesce.core.facts.RemainingCount;
+import io.quiesce.core.facts.RemainingItem;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.transcript.Sample;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.drain.Drains.Outlook;
-import io.quiesce.transcript.Sample;
 import java.util.List;
 
 /**

@@ -1,17 +1,17 @@
 package io.quiesce.steps.drain;
 
-import io.quiesce.basics.Json;
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.VariableRole;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.ListedObject;
+import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.support.DrainSettings;
-import io.quiesce.transcript.Sample;
-import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.decisions.ListedObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

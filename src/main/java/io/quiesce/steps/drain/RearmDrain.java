@@ -1,6 +1,6 @@
 package io.quiesce.steps.drain;
 
-import io.quiesce.execution.api.Described;
+import io.quiesce.run.step.Described;
 import java.time.Clock;
 import java.time.Instant;
 import org.camunda.bpm.engine.delegate.DelegateExecution;

@@ -1,10 +1,10 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.plan.StepKind;
-import io.quiesce.steps.plan.DrawnPlan;
-import io.quiesce.steps.plan.DrawnRow;
-import io.quiesce.steps.plan.RowMark;
-import io.quiesce.transcript.Transcript.ActLine;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.record.transcript.Transcript.ActLine;
+import io.quiesce.steps.planning.DrawnPlan;
+import io.quiesce.steps.planning.DrawnRow;
+import io.quiesce.steps.planning.RowMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.FanOut;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.steps.changes.OpenChangeProbe;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.StackSupport;
-import io.quiesce.transcript.Origin;
-import io.quiesce.transcript.Transcript;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

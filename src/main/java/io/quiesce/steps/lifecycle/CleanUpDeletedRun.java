@@ -1,9 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.Leases;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Optional;

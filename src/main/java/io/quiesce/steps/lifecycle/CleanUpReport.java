@@ -1,6 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.command.Reading;
+import io.quiesce.core.command.Reading;
 import io.quiesce.steps.support.StackRemains;
 import java.util.ArrayList;
 import java.util.List;

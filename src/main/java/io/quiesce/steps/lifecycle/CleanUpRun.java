@@ -1,16 +1,16 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.Leases;
-import io.quiesce.lease.Plans;
-import io.quiesce.steps.plan.DrawnRow;
-import io.quiesce.steps.plan.PlanBody;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.planning.DrawnRow;
+import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.support.Pauses;
-import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

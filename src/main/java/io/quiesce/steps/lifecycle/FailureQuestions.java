@@ -1,14 +1,14 @@
 package io.quiesce.steps.lifecycle;
 
-import static io.quiesce.transcript.decisions.Decision.RETRY;
+import static io.quiesce.record.transcript.decisions.Decision.RETRY;
 
-import io.quiesce.basics.Json;
-import io.quiesce.execution.StepFailures;
-import io.quiesce.execution.api.Failure;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.run.execution.StepFailures;
+import io.quiesce.run.step.Failure;
 import io.quiesce.runbooks.questions.TaskQuestion;
 import io.quiesce.runbooks.questions.TaskQuestions;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.decisions.DecisionScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

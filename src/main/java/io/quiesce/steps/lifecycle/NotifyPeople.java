@@ -1,16 +1,16 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.command.FilledLine;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.InputHelp;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.api.Messenger;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.RunbookMessage;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Messenger;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.RunbookMessage;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;

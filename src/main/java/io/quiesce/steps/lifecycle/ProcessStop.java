@@ -1,9 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.steps.support.Sighting;
 import java.time.Instant;
 import java.util.List;

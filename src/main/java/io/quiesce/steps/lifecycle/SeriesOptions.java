@@ -1,11 +1,11 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.WrittenDuration;
-import io.quiesce.plan.TimeFormat;
-import io.quiesce.refusal.RequestRefused;
-import io.quiesce.series.Pace;
+import io.quiesce.run.series.Pace;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.StartSetting;
 import java.time.DateTimeException;

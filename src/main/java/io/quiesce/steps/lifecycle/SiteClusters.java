@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.lease.Lease;
+import io.quiesce.run.lease.Lease;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;

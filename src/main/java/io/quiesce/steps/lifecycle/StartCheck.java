@@ -1,9 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.ReadOnlyRun;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.support.LeaveOut;

@@ -1,16 +1,16 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.approval.ClusterRules;
-import io.quiesce.approval.Hold;
-import io.quiesce.approval.Holds;
-import io.quiesce.basics.Starter;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
-import io.quiesce.lease.ReadOnlyRun;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.approval.Hold;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.Collection;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.quiesce.steps.lifecycle;
 
 import static io.quiesce.runbooks.readonly.ReadOnlyStarts.PLAN_ONLY;
 
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.refusal.RequestRefused;
 import io.quiesce.steps.support.StartSetting;
 import java.util.Collections;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.lease.NodeReboot;
-import io.quiesce.lease.NodeReboots;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.RebootOption;
 import java.util.List;
 import java.util.Map;

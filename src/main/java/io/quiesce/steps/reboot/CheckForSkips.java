@@ -1,11 +1,11 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 

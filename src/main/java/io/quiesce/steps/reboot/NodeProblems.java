@@ -5,10 +5,10 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.FailureReason;
-import io.quiesce.execution.api.Outcome;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.steps.support.Failures;
 import java.util.Map;
 import java.util.Optional;

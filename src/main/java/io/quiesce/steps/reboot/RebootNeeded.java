@@ -1,14 +1,14 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.hosts.RebootNeed;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.plan.Finding;
-import io.quiesce.steps.hosts.PatchCode;
+import io.quiesce.remote.hosts.RebootNeed;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.machines.PatchCode;
 import io.quiesce.steps.support.RebootOption;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.NodeReboot;
-import io.quiesce.lease.NodeReboots;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;

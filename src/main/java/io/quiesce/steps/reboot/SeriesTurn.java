@@ -1,13 +1,13 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.ChildRuns;
-import io.quiesce.lease.NodeReboot;
-import io.quiesce.lease.NodeReboots;
-import io.quiesce.series.TurnProgress;
-import io.quiesce.transcript.Decisions;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.step.StepContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

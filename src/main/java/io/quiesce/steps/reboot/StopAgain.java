@@ -1,17 +1,17 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.SentSteps;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.lease.NodeReboot;
-import io.quiesce.lease.NodeReboots;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.steps.command.DrawnCommand;
-import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.drawn.DrawnCommand;
+import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;

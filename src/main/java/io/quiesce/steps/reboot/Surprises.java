@@ -1,10 +1,10 @@
 package io.quiesce.steps.reboot;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.FailureReason;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

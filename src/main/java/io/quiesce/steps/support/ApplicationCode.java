@@ -1,7 +1,7 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.plan.FindingCode;
-import io.quiesce.plan.FindingTemplate;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
 import java.util.List;
 
 /** The findings about the applications of the inventory. */

@@ -1,6 +1,6 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.plan.Finding;
+import io.quiesce.core.facts.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

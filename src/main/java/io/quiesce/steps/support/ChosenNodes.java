@@ -2,14 +2,14 @@ package io.quiesce.steps.support;
 
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.InputHelp;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.StepRefused;
-import io.quiesce.transcript.Decisions;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.FilledLine;
-import io.quiesce.execution.api.InputCheck;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.run.step.InputCheck;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Target;
 import java.util.List;
 import java.util.Optional;
 

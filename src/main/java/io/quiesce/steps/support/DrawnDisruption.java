@@ -1,7 +1,7 @@
 package io.quiesce.steps.support;
 
+import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.Collection;
 import java.util.List;

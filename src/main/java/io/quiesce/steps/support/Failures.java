@@ -5,10 +5,10 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.FailureReason;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

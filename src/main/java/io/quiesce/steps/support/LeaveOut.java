@@ -1,12 +1,12 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.NodePresence;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.lease.Lease;
-import io.quiesce.plan.Finding;
+import io.quiesce.run.lease.Lease;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

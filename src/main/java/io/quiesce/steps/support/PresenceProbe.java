@@ -1,17 +1,17 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandLine;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
-import io.quiesce.command.PresenceListener;
-import io.quiesce.command.Sends;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.PresenceListener;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.power.Power;
-import io.quiesce.power.PowerState;
+import io.quiesce.remote.power.Power;
+import io.quiesce.remote.power.PowerState;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

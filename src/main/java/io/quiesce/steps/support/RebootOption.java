@@ -1,8 +1,8 @@
 package io.quiesce.steps.support;
 
+import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.RebootSettings;
-import io.quiesce.plan.Naming;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

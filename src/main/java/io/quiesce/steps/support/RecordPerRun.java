@@ -1,9 +1,9 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.basics.Json;
-import io.quiesce.lease.Leases;
-import io.quiesce.transcript.MemoKind;
-import io.quiesce.transcript.RunMemos;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.run.lease.Leases;
 import java.util.function.UnaryOperator;
 
 /** One record per run of one kind, kept as JSON. Thread-safe. */

@@ -2,14 +2,14 @@ package io.quiesce.steps.support;
 
 import static java.util.function.Predicate.not;
 
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
-import io.quiesce.lease.Lease;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 

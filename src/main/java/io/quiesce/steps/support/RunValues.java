@@ -1,14 +1,14 @@
 package io.quiesce.steps.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Json;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
-import io.quiesce.transcript.MemoKind;
-import io.quiesce.transcript.RunMemos;
+import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.step.StepContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.plan.StepKind;
+import io.quiesce.core.facts.StepKind;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.Set;
 

@@ -1,10 +1,10 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.NodePresence;
-import io.quiesce.power.PowerState;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.remote.power.PowerState;
 import java.time.Duration;
 import java.util.Optional;
 

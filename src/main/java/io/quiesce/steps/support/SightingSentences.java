@@ -1,12 +1,12 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.basics.Durations;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.NodePresence;
-import io.quiesce.command.Reading;
-import io.quiesce.power.PowerState;
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Reading;
+import io.quiesce.remote.power.PowerState;
 import java.time.Duration;
 import java.util.Optional;
 

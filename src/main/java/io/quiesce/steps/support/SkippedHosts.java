@@ -1,16 +1,16 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.Target;
-import io.quiesce.lease.ReadOnlyRun;
-import io.quiesce.lease.ReadOnlyRuns;
-import io.quiesce.plan.Naming;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.decisions.Decision;
-import io.quiesce.transcript.decisions.DecisionScope;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

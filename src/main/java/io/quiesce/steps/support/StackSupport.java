@@ -1,15 +1,15 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.command.NodePresence;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.api.FailureReason;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingCode;
 import io.quiesce.inventory.Stack;
-import io.quiesce.plan.Debt;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingCode;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

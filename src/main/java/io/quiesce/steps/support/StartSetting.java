@@ -1,7 +1,7 @@
 package io.quiesce.steps.support;
 
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.WrittenDuration;
-import io.quiesce.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.execution.api.FailureReason;
+import io.quiesce.run.step.FailureReason;
 
 /** Why a step of any stack fails. If nodes fail for different reasons, a failure has that of the first node. */
 public enum StepFailureReason implements FailureReason {

@@ -1,9 +1,9 @@
 package io.quiesce.steps.survey;
 
-import io.quiesce.plan.Canonical;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.Surveyed;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.Surveyed;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.quiesce.access.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.transcript.TestRows;
+import io.quiesce.record.transcript.TestRows;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Set;

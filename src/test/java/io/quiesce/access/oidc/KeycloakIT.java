@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.Quiesce;
-import io.quiesce.api.Routes;
+import io.quiesce.core.api.Routes;
 import io.quiesce.runbooks.TestDiagrams;
 import io.quiesce.scenario.browser.Axe;
 import io.quiesce.scenario.browser.RealBrowser;

@@ -16,7 +16,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import io.quiesce.access.oidc.OidcFailure.Reason;
 import io.quiesce.access.oidc.OidcProvider.Identified;
-import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretFetcher;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

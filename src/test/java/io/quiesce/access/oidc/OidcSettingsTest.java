@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretFetcher;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.access.oidc.RefreshTokens.Row;
-import io.quiesce.transcript.TestRows;
+import io.quiesce.record.transcript.TestRows;
 import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;

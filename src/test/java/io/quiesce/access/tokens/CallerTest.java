@@ -2,7 +2,7 @@ package io.quiesce.access.tokens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.basics.ServiceAccounts;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,14 +1,14 @@
 package io.quiesce.crash.hook;
 
-import io.quiesce.basics.Sha256;
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Outcome;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepContext;
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;

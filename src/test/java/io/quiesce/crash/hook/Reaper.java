@@ -1,6 +1,6 @@
 package io.quiesce.crash.hook;
 
-import io.quiesce.command.Command;
+import io.quiesce.core.command.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

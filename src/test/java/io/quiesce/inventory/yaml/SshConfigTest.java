@@ -9,7 +9,7 @@ import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
-import io.quiesce.ssh.OpenSshTools;
+import io.quiesce.remote.ssh.OpenSshTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

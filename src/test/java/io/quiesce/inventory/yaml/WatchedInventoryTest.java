@@ -1,9 +1,9 @@
 package io.quiesce.inventory.yaml;
 
-import static io.quiesce.reload.InventoryOnDisk.bmc;
-import static io.quiesce.reload.InventoryOnDisk.cluster;
-import static io.quiesce.reload.InventoryOnDisk.text;
-import static io.quiesce.reload.InventoryOnDisk.write;
+import static io.quiesce.run.reload.InventoryOnDisk.bmc;
+import static io.quiesce.run.reload.InventoryOnDisk.cluster;
+import static io.quiesce.run.reload.InventoryOnDisk.text;
+import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Stacks;

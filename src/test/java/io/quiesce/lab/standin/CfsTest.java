@@ -3,11 +3,11 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
-import io.quiesce.vxvm.cluster.CfsNode;
-import io.quiesce.vxvm.cluster.CfsStatus;
-import io.quiesce.vxvm.probes.MemberProbe;
+import io.quiesce.stacks.vxvm.cluster.CfsNode;
+import io.quiesce.stacks.vxvm.cluster.CfsStatus;
+import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

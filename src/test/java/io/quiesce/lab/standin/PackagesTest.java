@@ -3,10 +3,10 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Target;
-import io.quiesce.hosts.Patch;
-import io.quiesce.hosts.RebootNeed;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.hosts.Patch;
+import io.quiesce.remote.hosts.RebootNeed;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,10 +2,10 @@ package io.quiesce.lab.standin;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Output;
-import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.lab.LabPython;
 import java.io.IOException;
 import java.io.InputStream;

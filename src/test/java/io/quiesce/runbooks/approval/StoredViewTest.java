@@ -3,9 +3,9 @@ package io.quiesce.runbooks.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.SampleCode;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.SampleCode;
 import io.quiesce.runbooks.approval.PlanView.Guest;
 import io.quiesce.runbooks.approval.PlanView.HeldVolume;
 import java.util.List;

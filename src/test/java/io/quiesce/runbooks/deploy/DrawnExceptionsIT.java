@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
-import io.quiesce.plan.Finding;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.Sketch;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Script;
+import io.quiesce.core.command.Script;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

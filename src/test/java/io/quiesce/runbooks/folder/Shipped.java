@@ -3,8 +3,8 @@ package io.quiesce.runbooks.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Stacks;
-import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.RunbookRules;

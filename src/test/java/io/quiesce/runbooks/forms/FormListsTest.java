@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.forms;
 
-import static io.quiesce.openvstorage.node.OpenVStorage.BACKEND;
-import static io.quiesce.openvstorage.node.OpenVStorage.MASTER;
+import static io.quiesce.stacks.openvstorage.node.OpenVStorage.BACKEND;
+import static io.quiesce.stacks.openvstorage.node.OpenVStorage.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -10,8 +10,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.runbooks.files.SizeCheck;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

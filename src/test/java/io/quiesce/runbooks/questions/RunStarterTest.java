@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.Starter;
+import io.quiesce.core.basics.Starter;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.basics.ServiceAccounts;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

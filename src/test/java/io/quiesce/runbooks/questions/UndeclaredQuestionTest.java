@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
-import io.quiesce.execution.api.ToldSteps;
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.step.ToldSteps;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;

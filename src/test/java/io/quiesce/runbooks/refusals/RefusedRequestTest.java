@@ -2,7 +2,7 @@ package io.quiesce.runbooks.refusals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.refusal.RequestRefused;
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.runbooks.refusals.RefusedRequest.RequestTarget;
 import java.util.List;
 import org.camunda.bpm.engine.AuthorizationException;

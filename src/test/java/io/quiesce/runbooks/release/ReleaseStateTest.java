@@ -2,8 +2,8 @@ package io.quiesce.runbooks.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.SamePerson;
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.runbooks.release.ReleaseState.Signature;
 import io.quiesce.runbooks.release.ReleaseState.SignatureKind;
 import java.time.Instant;

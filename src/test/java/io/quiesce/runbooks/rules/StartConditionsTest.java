@@ -3,9 +3,9 @@ package io.quiesce.runbooks.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Stacks;
-import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import java.nio.file.Path;

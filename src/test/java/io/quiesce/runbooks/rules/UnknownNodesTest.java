@@ -2,19 +2,19 @@ package io.quiesce.runbooks.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.Stack;
-import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runbooks.rules.model.Violation;
-import io.quiesce.vxvm.Vxvm;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.vxvm.Vxvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

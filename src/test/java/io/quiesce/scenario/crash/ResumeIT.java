@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.Part;
-import io.quiesce.command.Output;
+import io.quiesce.core.command.Output;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Promised;

@@ -23,9 +23,12 @@ public final class LeftBehind {
     public static final String FORMAT_1 = "/previous-release/left-behind.zip";
 
     /** The archive of commit 5995c45a. */
-    static final String FORMAT_2 = "/previous-release/left-behind-2.zip";
+    public static final String FORMAT_2 = "/previous-release/left-behind-2.zip";
 
-    static final String DATABASE = "db.mv.db";
+    /** The archive of commit 78f94f8c. */
+    public static final String FORMAT_3 = "/previous-release/left-behind-3.zip";
+
+    public static final String DATABASE = "db.mv.db";
 
     private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link UpgradeFromFormat2IT}. Runs
+ * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link RunsInFlight}. Runs
  * only on request; the README beside the archive says how.
  */
 final class LeftBehindMaker {
@@ -45,10 +45,22 @@ final class LeftBehindMaker {
                 Statement statement = connection.createStatement()) {
             statement.execute("shutdown compact");
         }
-        LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.FORMAT_2));
+        LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.FORMAT_3));
+    }
+
+    /** One run for each way to end. */
+    private static void endRuns(int port) {
+        Run series = start(port, "hosts-rolling-reboot", HOSTS, Map.of());
+        series.approve();
+        series.end();
+        start(port, "open-vstorage-shutdown", OVS, Map.of("planOnly", true)).end();
+        Run rejected = start(port, "hosts-shutdown", HOSTS, Map.of());
+        rejected.decide("operator", "Task_ApprovePlan", "reject");
+        rejected.end();
     }
 
     private static void startRuns(int labPort, int port) {
+        endRuns(port);
         new LabHosts(labPort, VX).fault("vx-3", "process-holder", Map.of("target", "/oradata", "command", "rman"));
         new LabHosts(labPort, BARE)
                 .fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));

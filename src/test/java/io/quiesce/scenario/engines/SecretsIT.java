@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.Part;
-import io.quiesce.notifications.channels.WebhookReceiver;
+import io.quiesce.automation.notifications.channels.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
-import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.machines.HostCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.Part;
-import io.quiesce.cli.Exit;
-import io.quiesce.cli.Screen;
-import io.quiesce.cli.Session;
-import io.quiesce.cli.Terminal;
+import io.quiesce.app.cli.Exit;
+import io.quiesce.app.cli.Screen;
+import io.quiesce.app.cli.Session;
+import io.quiesce.app.cli.Terminal;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.ScenarioIT;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quiesce.scenario.powerfailure;
 
-import static io.quiesce.transcript.TestRows.texts;
+import static io.quiesce.record.transcript.TestRows.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;

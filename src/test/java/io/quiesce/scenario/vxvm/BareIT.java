@@ -1,6 +1,6 @@
 package io.quiesce.scenario.vxvm;
 
-import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,8 +9,8 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.vxvm.plan.LeaveCode;
-import io.quiesce.vxvm.plan.OpenVolumeCode;
+import io.quiesce.stacks.vxvm.plan.LeaveCode;
+import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

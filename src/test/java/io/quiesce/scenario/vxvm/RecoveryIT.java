@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.Part;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import io.quiesce.scenario.Run;
 import java.util.ArrayList;
 import java.util.List;

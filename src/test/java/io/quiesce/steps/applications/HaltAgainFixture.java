@@ -1,9 +1,9 @@
 package io.quiesce.steps.applications;
 
-import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
-import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.steps.machines.ApprovedRun;
 import java.time.Duration;
 
 /** Makes the {@link HaltAgain} that the steps of other packages need. */

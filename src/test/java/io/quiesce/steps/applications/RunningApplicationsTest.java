@@ -2,9 +2,9 @@ package io.quiesce.steps.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
-import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.steps.machines.ApprovedRun;
 import io.quiesce.steps.support.ApplicationCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.quiesce.steps.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quiesce.refusal.RequestRefused;
-import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.decisions.DecisionScope;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package io.quiesce.steps.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.plan.CheckResult;
+import io.quiesce.core.facts.CheckResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

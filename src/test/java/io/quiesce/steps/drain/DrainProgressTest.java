@@ -3,8 +3,8 @@ package io.quiesce.steps.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.record.transcript.Sample;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
-import io.quiesce.transcript.Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

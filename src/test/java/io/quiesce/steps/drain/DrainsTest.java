@@ -2,8 +2,8 @@ package io.quiesce.steps.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.Json;
-import io.quiesce.transcript.Sample;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quiesce.steps.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.plan.DrawnRow;
-import io.quiesce.transcript.Transcript.ActLine;
+import io.quiesce.record.transcript.Transcript.ActLine;
+import io.quiesce.steps.planning.DrawnRow;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

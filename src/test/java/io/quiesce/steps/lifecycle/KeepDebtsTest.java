@@ -1,14 +1,14 @@
 package io.quiesce.steps.lifecycle;
 
-import static io.quiesce.transcript.decisions.SampleDecisions.atFailure;
-import static io.quiesce.transcript.decisions.SampleDecisions.atWait;
-import static io.quiesce.transcript.decisions.SampleDecisions.confirmed;
-import static io.quiesce.transcript.decisions.SampleDecisions.plain;
-import static io.quiesce.transcript.decisions.SampleDecisions.unconfirmed;
+import static io.quiesce.record.transcript.decisions.SampleDecisions.atFailure;
+import static io.quiesce.record.transcript.decisions.SampleDecisions.atWait;
+import static io.quiesce.record.transcript.decisions.SampleDecisions.confirmed;
+import static io.quiesce.record.transcript.decisions.SampleDecisions.plain;
+import static io.quiesce.record.transcript.decisions.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.decisions.Decision;
-import io.quiesce.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.Question;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

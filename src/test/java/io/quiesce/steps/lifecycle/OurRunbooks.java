@@ -1,6 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.cli.inventory.BuiltInStacks;
+import io.quiesce.app.cli.inventory.BuiltInStacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.TimeFormat;
+import io.quiesce.core.facts.TimeFormat;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.quiesce.steps.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
-import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.quiesce.steps.reboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.Reading;
-import io.quiesce.hosts.Boot;
-import io.quiesce.lease.NodeMachine;
-import io.quiesce.lease.NodeReboot;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.Reading;
+import io.quiesce.remote.hosts.Boot;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.NodeReboot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

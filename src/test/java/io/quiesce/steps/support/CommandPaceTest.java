@@ -2,7 +2,7 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Target;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,15 +2,15 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.Output;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.plan.Finding;
-import io.quiesce.power.PowerState;
-import io.quiesce.steps.plan.PlanFixtures;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

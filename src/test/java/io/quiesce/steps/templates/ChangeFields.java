@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.InputKind;
 import java.util.List;
 
 /** The fields for the extension properties in which a task says what it does to its nodes. */

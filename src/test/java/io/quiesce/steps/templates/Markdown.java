@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepOrder;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.api.InputHelp;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.InputKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

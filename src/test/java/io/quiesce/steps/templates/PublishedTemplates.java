@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Json;
+import io.quiesce.core.basics.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

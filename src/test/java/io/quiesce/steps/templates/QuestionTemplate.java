@@ -1,8 +1,8 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.InputKind;
 import java.util.List;
 
 /**

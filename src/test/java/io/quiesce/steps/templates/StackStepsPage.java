@@ -5,8 +5,8 @@ import static io.quiesce.steps.templates.Markdown.codes;
 import static io.quiesce.steps.templates.Markdown.row;
 import static io.quiesce.steps.templates.Markdown.tableHead;
 
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

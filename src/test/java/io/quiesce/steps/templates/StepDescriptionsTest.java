@@ -7,16 +7,16 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import io.quiesce.ProductClasses;
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.api.ApprovedPlans;
-import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Step;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.step.ApprovedPlans;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Step;
 import io.quiesce.steps.lifecycle.OurRunbooks;
 import io.quiesce.steps.lifecycle.SeriesOptions;
-import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.planning.ApprovedPlan;
 import io.quiesce.steps.support.SharedSteps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,19 +58,19 @@ class StepDescriptionsTest {
 
     /** A step that reaches one of these methods can fail. */
     private static final Set<String> FAILS = Set.of(
-            "io.quiesce.execution.api.Outcome#failed",
-            "io.quiesce.execution.api.Outcome#disturbed",
-            "io.quiesce.execution.api.StepRefused#<init>",
+            "io.quiesce.run.step.Outcome#failed",
+            "io.quiesce.run.step.Outcome#disturbed",
+            "io.quiesce.run.step.StepRefused#<init>",
             "org.camunda.bpm.engine.delegate.BpmnError#<init>");
 
     /** A step that reaches one of these methods acts on hosts. */
     private static final Set<String> ACTS = Set.of(
-            "io.quiesce.command.Command#act",
-            "io.quiesce.command.Command#lastAct",
-            "io.quiesce.command.Command#longAct",
-            "io.quiesce.command.CommandRunner#stop",
-            "io.quiesce.power.Power#on",
-            "io.quiesce.power.Power#forceOff");
+            "io.quiesce.core.command.Command#act",
+            "io.quiesce.core.command.Command#lastAct",
+            "io.quiesce.core.command.Command#longAct",
+            "io.quiesce.core.command.CommandRunner#stop",
+            "io.quiesce.remote.power.Power#on",
+            "io.quiesce.remote.power.Power#forceOff");
 
     static Stream<String> steps() {
         return CATALOGUE.names().stream();
@@ -191,7 +191,7 @@ class StepDescriptionsTest {
         failing.retainAll(FAILS);
         if (!isStep(bean)) {
             // of a delegate's exceptions, only a BpmnError counts as an outcome
-            failing.remove("io.quiesce.execution.api.StepRefused#<init>");
+            failing.remove("io.quiesce.run.step.StepRefused#<init>");
         }
 
         assertThat(step(bean).raisesStepFailed()).isEqualTo(!failing.isEmpty());
@@ -204,8 +204,8 @@ class StepDescriptionsTest {
             Set<String> failing = new HashSet<>(reached(bean));
             failing.retainAll(FAILS);
 
-            assertThat(failing).containsExactly("io.quiesce.execution.api.StepRefused#<init>");
-            assertThat(reached(bean)).anyMatch(method -> method.startsWith("io.quiesce.steps.plan.ApprovedPlan#"));
+            assertThat(failing).containsExactly("io.quiesce.run.step.StepRefused#<init>");
+            assertThat(reached(bean)).anyMatch(method -> method.startsWith("io.quiesce.steps.planning.ApprovedPlan#"));
         }
     }
 

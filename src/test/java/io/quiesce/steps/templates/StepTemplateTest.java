@@ -3,11 +3,11 @@ package io.quiesce.steps.templates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.execution.api.InputCheck;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.execution.catalogue.StepOrder;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepOrder;
+import io.quiesce.run.step.InputCheck;
+import io.quiesce.run.step.InputKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import static io.quiesce.steps.templates.Markdown.codes;
 import static io.quiesce.steps.templates.Markdown.row;
 import static io.quiesce.steps.templates.Markdown.tableHead;
 
-import io.quiesce.execution.api.InputHelp;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.InputHelp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

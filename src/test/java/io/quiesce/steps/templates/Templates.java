@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepDescription;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** The newest version of every template, by category and then by name. */
 final class Templates {
 
-    private static final Map<String, Category> STACK_PACKAGES =
-            Map.of("io.quiesce.openvstorage", Category.OPEN_VSTORAGE, "io.quiesce.vxvm", Category.VERITAS);
+    private static final Map<String, Category> STACK_PACKAGES = Map.of(
+            "io.quiesce.stacks.openvstorage", Category.OPEN_VSTORAGE, "io.quiesce.stacks.vxvm", Category.VERITAS);
 
     static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 

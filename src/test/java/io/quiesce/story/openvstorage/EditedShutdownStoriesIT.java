@@ -2,10 +2,10 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.shutdown.VPoolCode;
-import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.openvstorage.EditedShutdown;
+import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.story.ScriptedCluster;
 import io.quiesce.story.ScriptedOpenVStorage;

@@ -3,9 +3,9 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.hosts.IdentityCode;
+import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.steps.hosts.BmcCode;
+import io.quiesce.steps.machines.BmcCode;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;

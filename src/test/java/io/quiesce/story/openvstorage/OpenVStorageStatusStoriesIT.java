@@ -1,10 +1,10 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
+import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.ClusterState;
-import io.quiesce.plan.Remedy;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
 import org.junit.jupiter.api.Test;

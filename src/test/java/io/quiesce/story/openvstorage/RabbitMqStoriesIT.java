@@ -2,7 +2,7 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.ScriptedServices;

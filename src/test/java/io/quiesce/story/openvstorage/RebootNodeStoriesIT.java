@@ -1,15 +1,15 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.shutdown.RebootCode;
-import io.quiesce.openvstorage.shutdown.ServerCode;
+import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
+import io.quiesce.stacks.openvstorage.shutdown.ServerCode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;

@@ -3,8 +3,8 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.restart.RestartCode;
-import io.quiesce.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;

@@ -1,9 +1,9 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.shutdown.RebootCode;
+import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.SeriesStory;

@@ -2,9 +2,9 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.Json;
-import io.quiesce.openvstorage.shutdown.ShutdownCode;
-import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.core.basics.Json;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;

@@ -1,6 +1,6 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.story.Fault;

@@ -2,13 +2,13 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.api.AnswerRequest;
-import io.quiesce.api.Question;
-import io.quiesce.api.Routes;
-import io.quiesce.api.StartRequest;
-import io.quiesce.api.TokenRequest;
-import io.quiesce.basics.Json;
-import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.core.api.AnswerRequest;
+import io.quiesce.core.api.Question;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.api.StartRequest;
+import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.Fault;

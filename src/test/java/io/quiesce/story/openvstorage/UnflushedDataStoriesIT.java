@@ -3,9 +3,9 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.restart.RestartCode;
-import io.quiesce.plan.Caution;
-import io.quiesce.plan.ClusterState;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;

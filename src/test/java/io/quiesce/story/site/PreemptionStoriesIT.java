@@ -3,8 +3,8 @@ package io.quiesce.story.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.command.CommandResult.TimedOut;
-import io.quiesce.command.Output;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.Output;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;

@@ -1,8 +1,8 @@
 package io.quiesce.story.site;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.Target;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Target;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.ScriptedCluster;
 import io.quiesce.story.ScriptedHosts;

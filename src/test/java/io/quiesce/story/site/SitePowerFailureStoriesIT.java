@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Starter;
-import io.quiesce.plan.Readiness;
+import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.Readiness;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.scenario.Run;
-import io.quiesce.schedule.Readinesses;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;

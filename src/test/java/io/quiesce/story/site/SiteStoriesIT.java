@@ -2,16 +2,16 @@ package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.api.Routes;
-import io.quiesce.api.StartRequest;
-import io.quiesce.lease.ChildRun;
-import io.quiesce.plan.CheckCode;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.api.StartRequest;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.series.TurnState;
-import io.quiesce.steps.hosts.HostCode;
-import io.quiesce.steps.series.SeriesFailureReason;
-import io.quiesce.steps.series.SiteCode;
+import io.quiesce.steps.children.SeriesFailureReason;
+import io.quiesce.steps.children.SiteCode;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;

@@ -1,9 +1,9 @@
 package io.quiesce.story.site;
 
-import io.quiesce.lease.ChildRun;
-import io.quiesce.lease.Plans;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.Plans;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.SeriesStory;

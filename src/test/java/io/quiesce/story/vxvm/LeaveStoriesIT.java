@@ -2,19 +2,19 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Output;
-import io.quiesce.plan.CheckCode;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.stacks.vxvm.plan.CvmCode;
+import io.quiesce.stacks.vxvm.plan.JoinCode;
+import io.quiesce.stacks.vxvm.plan.LeaveCode;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
-import io.quiesce.vxvm.plan.CvmCode;
-import io.quiesce.vxvm.plan.JoinCode;
-import io.quiesce.vxvm.plan.LeaveCode;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
-import io.quiesce.vxvm.plan.RemainingCode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,16 +2,16 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.execution.changes.OpenChanges;
-import io.quiesce.plan.OpenChange;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.stacks.vxvm.plan.JoinCode;
+import io.quiesce.stacks.vxvm.plan.LeaveCode;
+import io.quiesce.stacks.vxvm.plan.RemainingCode;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
-import io.quiesce.vxvm.plan.JoinCode;
-import io.quiesce.vxvm.plan.LeaveCode;
-import io.quiesce.vxvm.plan.RemainingCode;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -2,17 +2,17 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.plan.JoinCode;
+import io.quiesce.stacks.vxvm.plan.LeaveCode;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
-import io.quiesce.transcript.Cautions;
-import io.quiesce.vxvm.cluster.BeforeReboot;
-import io.quiesce.vxvm.plan.JoinCode;
-import io.quiesce.vxvm.plan.LeaveCode;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
-import io.quiesce.vxvm.vcs.VcsCode;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.quiesce.story.vxvm;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.hosts.IdentityCode;
+import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.Story;

@@ -1,14 +1,14 @@
 package io.quiesce.story.vxvm;
 
-import static io.quiesce.reload.InventoryOnDisk.write;
+import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.SecretMask;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Output;
-import io.quiesce.reload.InventoryPoll;
-import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.run.reload.InventoryPoll;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

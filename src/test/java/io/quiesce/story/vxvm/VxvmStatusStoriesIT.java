@@ -1,18 +1,18 @@
 package io.quiesce.story.vxvm;
 
-import static io.quiesce.plan.ClusterState.Service.DEGRADED;
-import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
-import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
+import static io.quiesce.core.facts.ClusterState.Service.DEGRADED;
+import static io.quiesce.core.facts.ClusterState.Service.SERVES_DATA;
+import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.Caution;
-import io.quiesce.plan.ClusterState;
-import io.quiesce.plan.Remedy;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
-import io.quiesce.vxvm.plan.LeaveCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

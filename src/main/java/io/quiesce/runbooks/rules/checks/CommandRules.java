@@ -1,9 +1,9 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.command.FilledLine;
-import io.quiesce.command.ShellLine;
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.core.command.ShellLine;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.GivenByCall;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.execution.api.Failure;
-import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.Failure;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;

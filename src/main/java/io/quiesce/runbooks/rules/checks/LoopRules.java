@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.api.InputKind;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules.checks;
 
+import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -7,7 +8,6 @@ import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
-import io.quiesce.transcript.decisions.Question;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.command.Programs;
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptNames;
+import io.quiesce.core.command.Programs;
+import io.quiesce.core.command.Script;
+import io.quiesce.core.command.ScriptNames;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.Limit;

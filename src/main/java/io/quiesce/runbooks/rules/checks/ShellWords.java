@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.checks;
 
 import static java.util.Map.entry;
 
-import io.quiesce.command.ShellLine;
+import io.quiesce.core.command.ShellLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.checks;
 
 import static io.quiesce.runbooks.rules.model.Diagram.has;
 
-import io.quiesce.execution.api.VariableRole;
+import io.quiesce.run.step.VariableRole;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;

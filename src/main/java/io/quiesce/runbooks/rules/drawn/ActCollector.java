@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.drawn;
 
-import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.GivenByCall;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.drawn.FlowGraph.Edge;
 import io.quiesce.runbooks.rules.model.Contents;

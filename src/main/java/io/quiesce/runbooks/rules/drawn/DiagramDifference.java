@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.drawn;
 
+import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
-import io.quiesce.transcript.decisions.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.rules.model;
 
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.model;
 
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;

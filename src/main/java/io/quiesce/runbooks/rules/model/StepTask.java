@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.model;
 
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.rules.paths;
 
-import io.quiesce.execution.api.Failure;
+import io.quiesce.run.step.Failure;
 import io.quiesce.runbooks.rules.model.Diagram;
 import java.util.Optional;
 import java.util.stream.Stream;

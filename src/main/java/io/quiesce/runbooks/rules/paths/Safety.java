@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.paths;
 
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.execution.catalogue.StepOrder;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.catalogue.StepOrder;
 import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
 import io.quiesce.runbooks.rules.model.Contents;

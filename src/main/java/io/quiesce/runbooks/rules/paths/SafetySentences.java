@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.rules.paths;
 
-import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.runbooks.rules.checks.LimitRules;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;

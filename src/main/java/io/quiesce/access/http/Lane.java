@@ -1,0 +1,74 @@
+package io.quiesce.access.http;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A kind of request of which only so many run at once. One caller gets only a share, so that others still get through.
+ * All requests without a login count as one caller.
+ */
+enum Lane {
+    ORDINARY("requests", 128, 64),
+    UPLOAD("uploads", 1, 1),
+    /** Parsed JSON takes about twenty times its size. */
+    LARGE_BODY("large requests", 4, 2),
+    LARGE_URGENT_BODY("large answers", 6, 2),
+    EXPORT("exports", 2, 1),
+    SEARCH("searches", 8, 4),
+    STREAM("event streams", 200, 50);
+
+    /** All threads together can hold bodies of this size. */
+    private static final int SMALL_BODY_BYTES = 16 * 1024;
+
+    private static final String ENGINE = "/(engine-rest(/engine/[^/]+)?|camunda/api/engine/engine/[^/]+)";
+    /** Power reports, aborts and answers. */
+    private static final Pattern URGENT =
+            Pattern.compile("/power-failure|(/api/v1)?/runs/[^/]+/(abort|questions/[^/]+)|" + ENGINE
+                    + "/task/[^/]+/(submit-form|complete|claim)");
+
+    private static final Pattern EXPORTS = Pattern.compile(
+            "/(runs\\.csv|audit\\.(csv|json)|audit/export\\.zip|runs/[^/]+/(record\\.(html|json)|reports/.+))");
+    private static final Pattern SEARCHES =
+            Pattern.compile("/(audit|(api/v1/)?runs|runs/[^/]+/commands)|" + ENGINE + "/history/.*");
+    private static final Pattern STREAMS = Pattern.compile("/runs/[^/]+/events");
+
+    final String plural;
+    final int places;
+    final int share;
+
+    Lane(String plural, int places, int share) {
+        this.plural = plural;
+        this.places = places;
+        this.share = share;
+    }
+
+    /** Returns the lanes in which a request needs a place, in the order in which all requests take them. */
+    static List<Lane> of(HttpServletRequest request) {
+        String path = request.getServletPath() + (request.getPathInfo() == null ? "" : request.getPathInfo());
+        boolean isRead = List.of("GET", "HEAD").contains(request.getMethod());
+        boolean isLarge = request.getContentLengthLong() > SMALL_BODY_BYTES
+                || request.getHeader("Transfer-Encoding") != null
+                || (request.getContentLengthLong() < 0 && request.getContentType() != null);
+        if (!isRead && URGENT.matcher(path).matches()) {
+            return isLarge ? List.of(LARGE_URGENT_BODY) : List.of();
+        }
+        if (isRead && STREAMS.matcher(path).matches()) {
+            return List.of(STREAM);
+        }
+
+        List<Lane> lanes = new ArrayList<>(List.of(ORDINARY));
+        if (BodyLimit.isDeployment(request)) {
+            lanes.add(UPLOAD);
+        } else if (isLarge) {
+            lanes.add(LARGE_BODY);
+        }
+        if (isRead && EXPORTS.matcher(path).matches()) {
+            lanes.add(EXPORT);
+        } else if ((isRead || !path.endsWith("/runs")) && SEARCHES.matcher(path).matches()) {
+            lanes.add(SEARCH);
+        }
+        return lanes;
+    }
+}

@@ -1,0 +1,114 @@
+package io.quiesce.access.http;
+
+import io.quiesce.access.directory.LoginEvents;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
+import jakarta.servlet.http.HttpSessionBindingEvent;
+import jakarta.servlet.http.HttpSessionBindingListener;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/** Bounds the number of sessions. Beyond a limit, the one that was unused for the longest time ends. Thread-safe. */
+final class SessionLimits extends OncePerRequestFilter {
+
+    /** For one login, or for one address without a login. */
+    static final int MAX_PER_OWNER = 100;
+
+    static final int MAX_WITHOUT_LOGIN = 2_000;
+
+    /** Long enough to log in at a provider with a second factor. */
+    static final Duration LIFETIME_WITHOUT_LOGIN = Duration.ofMinutes(10);
+
+    private static final String PLACE = "quiesce.place";
+
+    private final String engineName;
+    private final Map<Owner, Set<Place>> places = new HashMap<>();
+    private final Set<Place> withoutLogin = new LinkedHashSet<>();
+
+    private record Owner(String name, boolean isLogin) {}
+
+    /** The container unbinds it when its session ends. */
+    private final class Place implements HttpSessionBindingListener {
+        private final HttpSession session;
+        private final Owner owner;
+
+        Place(HttpSession session, Owner owner) {
+            this.session = session;
+            this.owner = owner;
+        }
+
+        @Override
+        public void valueUnbound(HttpSessionBindingEvent event) {
+            remove(this);
+        }
+    }
+
+    SessionLimits(String engineName) {
+        this.engineName = engineName;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        try {
+            chain.doFilter(request, response);
+        } finally {
+            HttpSession session = request.getSession(false);
+            try {
+                if (session != null) {
+                    use(session).ifPresent(oldest -> oldest.session.invalidate());
+                }
+            } catch (IllegalStateException ended) {
+                // a parallel request has ended one of the two sessions
+            }
+        }
+    }
+
+    /** Returns the place whose session must end. */
+    private Optional<Place> use(HttpSession session) {
+        Owner owner = WebappSessionFilter.personIn(session, engineName)
+                .map(person -> new Owner(person, true))
+                .orElseGet(() -> new Owner(LoginEvents.address(), false));
+        Place place = session.getAttribute(PLACE) instanceof Place known && known.owner.equals(owner)
+                ? known
+                : new Place(session, owner);
+        if (!owner.isLogin()) {
+            session.setMaxInactiveInterval((int) LIFETIME_WITHOUT_LOGIN.toSeconds());
+        }
+        if (session.getAttribute(PLACE) != place) {
+            session.setAttribute(PLACE, place);
+        }
+        return makeNewest(place);
+    }
+
+    private synchronized Optional<Place> makeNewest(Place place) {
+        remove(place);
+        Set<Place> own = places.computeIfAbsent(place.owner, any -> new LinkedHashSet<>());
+        own.add(place);
+        if (!place.owner.isLogin()) {
+            withoutLogin.add(place);
+        }
+        Set<Place> crowded =
+                own.size() > MAX_PER_OWNER ? own : withoutLogin.size() > MAX_WITHOUT_LOGIN ? withoutLogin : Set.of();
+        Optional<Place> oldest = crowded.stream().findFirst();
+        oldest.ifPresent(this::remove);
+        return oldest;
+    }
+
+    private synchronized void remove(Place place) {
+        withoutLogin.remove(place);
+        places.computeIfPresent(place.owner, (owner, own) -> {
+            own.remove(place);
+            return own.isEmpty() ? null : own;
+        });
+    }
+}

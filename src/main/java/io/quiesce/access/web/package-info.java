@@ -1,8 +1,0 @@
-/**
- * The servlet filters and login pages that put {@code access} in front of our pages, Camunda's web applications and
- * REST.
- */
-@NullMarked
-package io.quiesce.access.web;
-
-import org.jspecify.annotations.NullMarked;

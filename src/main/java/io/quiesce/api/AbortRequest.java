@@ -1,3 +1,0 @@
-package io.quiesce.api;
-
-public record AbortRequest(String reason) {}

@@ -1,3 +1,0 @@
-package io.quiesce.api;
-
-public record LiftRequest(String reason) {}

@@ -1,6 +1,0 @@
-package io.quiesce.api;
-
-import io.swagger.v3.oas.annotations.media.Schema;
-
-@Schema(description = "Confirms that a request was accepted.")
-public record Receipt(String run, String text) {}

@@ -1,5 +1,0 @@
-package io.quiesce.api;
-
-import java.util.List;
-
-public record RunPage(List<RunEntry> runs, int page, boolean hasNext) {}

@@ -1,0 +1,126 @@
+package io.quiesce.app.cli.client;
+
+import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.Exit;
+import io.quiesce.app.cli.Table;
+import io.quiesce.app.cli.Text;
+import io.quiesce.core.api.Check;
+import io.quiesce.core.api.ClusterEntry;
+import io.quiesce.core.api.Field;
+import io.quiesce.core.api.HoldEntry;
+import io.quiesce.core.api.RunbookEntry;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "status",
+        description = {
+            "Print the last known state of the clusters.",
+            "Exits with 1 if one is degraded, serves no data, or is in an unknown state."
+        })
+public final class StatusCommand implements Callable<Integer> {
+
+    private final Console console;
+
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Only this one, with its checks and runbooks.")
+    private @Nullable String name;
+
+    @Option(names = "--refresh", description = "Check the clusters now, and wait for the result.")
+    private boolean refresh;
+
+    @Mixin
+    private ServerOptions options = new ServerOptions();
+
+    StatusCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Server server = options.open(console);
+        List<ClusterEntry> clusters = refresh ? refreshed(server) : read(server);
+
+        Table table = new Table("Cluster", "Stack", "State", "Checked", "Reason");
+        clusters.forEach(each -> table.row(
+                each.cluster(),
+                each.stack(),
+                Words.state(each.state()),
+                Words.dayAndTime(each.checkedAt()),
+                each.reason()));
+        console.table(table);
+        for (ClusterEntry each : clusters) {
+            each.warnings().forEach(warning -> console.line(Text.warning(each.cluster() + ": " + warning)));
+            HoldEntry hold = each.hold();
+            if (hold != null) {
+                console.line(Text.warning("%s is on hold until %s%s, by %s: %s"
+                        .formatted(
+                                each.cluster(),
+                                hold.until(),
+                                hold.overdue() ? " (overdue)" : "",
+                                hold.placedBy(),
+                                hold.reason())));
+            }
+            if (each.heldBy() != null) {
+                console.line(each.cluster(), " is locked by the run ", each.heldBy());
+            }
+        }
+        if (name != null && !console.json()) {
+            printChecks(clusters.get(0).checks());
+            printRunbooks(server.runbooks(name));
+        }
+        console.document(clusters);
+        return clusters.stream().allMatch(each -> each.state().equals("serves-data")) ? Exit.OK : Exit.FAULT;
+    }
+
+    private List<ClusterEntry> read(Server server) {
+        return name == null ? server.clusters() : List.of(server.cluster(name));
+    }
+
+    private List<ClusterEntry> refreshed(Server server) {
+        read(server).forEach(each -> server.check(each.cluster()));
+        Polling polling = new Polling(console);
+        while (true) {
+            List<ClusterEntry> clusters = polling.read(() -> read(server));
+            String checking = clusters.stream()
+                    .filter(ClusterEntry::checking)
+                    .map(ClusterEntry::cluster)
+                    .collect(Collectors.joining(", "));
+            if (checking.isEmpty()) {
+                return clusters;
+            }
+            console.progress("Checking " + checking);
+            polling.pause();
+        }
+    }
+
+    private void printChecks(List<Check> checks) {
+        if (checks.isEmpty()) {
+            return;
+        }
+        Table table = new Table("Check", "Where", "Status", "Result");
+        checks.forEach(
+                check -> table.row(check.name(), check.subject(), Words.state(check.status()), check.sentence()));
+        console.line();
+        console.table(table);
+        checks.stream().filter(check -> !check.status().equals("ok")).forEach(new PlanText(console)::printDetails);
+    }
+
+    private void printRunbooks(List<RunbookEntry> runbooks) {
+        Table table = new Table("Runbook", "Name", "Start variables");
+        for (RunbookEntry runbook : runbooks) {
+            List<Field> variables = runbook.variables();
+            table.row(
+                    runbook.id(),
+                    runbook.name(),
+                    variables == null ? "" : variables.stream().map(Field::key).collect(Collectors.joining(", ")));
+        }
+        console.line();
+        console.table(table);
+    }
+}

@@ -1,0 +1,134 @@
+package io.quiesce.app.cli.inventory;
+
+import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.Exit;
+import io.quiesce.app.cli.Table;
+import io.quiesce.app.cli.Text;
+import io.quiesce.app.cli.inventory.NodeHealth.Probe;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.StacksWithoutRunbook;
+import io.quiesce.inventory.yaml.FaultInInventory;
+import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.runbooks.folder.RunbookFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Validates an inventory. Only with {@code --connect} does it use keys and secrets, and reach hosts. */
+@Command(name = "check", description = "Validate an inventory and, with --connect, try its nodes.")
+public final class CheckCommand implements Callable<Integer> {
+
+    private final Console console;
+
+    @Option(names = "--inventory", paramLabel = "FILE", description = "Default: inventory.yml.")
+    private Path file = Path.of("inventory.yml");
+
+    @Option(names = "--connect", description = "Try each node's login, sudo, tools and BMC. Changes nothing.")
+    private boolean connect;
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Connect only to the nodes of this cluster.")
+    private @Nullable String cluster;
+
+    /** @param nodes empty without {@code --connect} */
+    record Report(boolean ok, List<FaultInInventory> faults, List<String> warnings, List<NodeHealth> nodes) {}
+
+    CheckCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (cluster != null && !connect) {
+            throw CommandFailure.usage("--cluster needs --connect. The file is always checked as a whole.");
+        }
+        Inventory inventory;
+        try {
+            inventory = InventoryFile.read(file, BuiltInStacks.stacks());
+        } catch (InventoryFaults faulty) {
+            console.line(String.valueOf(faulty.getMessage()));
+            console.document(new Report(false, faulty.faults(), List.of(), List.of()));
+            return Exit.FAULT;
+        }
+        Inventory chosen = AllNodes.narrowed(inventory, cluster);
+        console.line(
+                "The inventory ",
+                file,
+                " is valid: ",
+                size(inventory.clusters().size(), AllNodes.of(inventory).size()),
+                ".");
+        List<String> warnings = new ArrayList<>(stacksWithoutRunbook(inventory));
+        List<NodeHealth> nodes = List.of();
+        if (connect) {
+            console.progress("Connecting…");
+            ConnectionCheck connections = ConnectionCheck.of(chosen);
+            warnings.addAll(connections.warnings());
+            nodes = connections.nodes();
+            print(nodes);
+        }
+        warnings.forEach(warning -> console.line(Text.warning("Warning: "), warning));
+        boolean ok = nodes.stream().noneMatch(NodeHealth::hasFailed);
+        console.document(new Report(ok, List.of(), warnings, nodes));
+        return ok ? Exit.OK : Exit.FAULT;
+    }
+
+    static String size(int clusters, int nodes) {
+        return "%d cluster%s, %d node%s".formatted(clusters, clusters == 1 ? "" : "s", nodes, nodes == 1 ? "" : "s");
+    }
+
+    /** Goes by the names of the shipped files, since parsing them takes a second. Each stack has a status runbook. */
+    private static List<String> stacksWithoutRunbook(Inventory inventory) {
+        Set<String> ids = RunbookFiles.diagramsInJar().texts().keySet().stream()
+                .map(name -> name.replaceFirst("\\.bpmn$", ""))
+                .filter(id -> id.endsWith(Stack.STATUS) && !id.equals(Stack.GENERIC_STATUS))
+                .collect(Collectors.toSet());
+        List<String> stacks = ids.stream()
+                .map(id -> id.substring(0, id.length() - Stack.STATUS.length()))
+                .toList();
+        return StacksWithoutRunbook.sentences(inventory, ids, stacks).stream()
+                .map(sentence -> sentence + " Runbooks of your own are not looked at here.")
+                .toList();
+    }
+
+    private void print(List<NodeHealth> nodes) {
+        Table table = new Table("CLUSTER", "NODE", "LOGIN", "SUDO", "TOOLS", "BMC", "REMEDY");
+        for (NodeHealth node : nodes) {
+            table.row(
+                    node.cluster(),
+                    node.node(),
+                    cell(node.login()),
+                    cell(node.sudo()),
+                    cell(node.tools()),
+                    cell(node.bmc()),
+                    node.probes().stream()
+                            .map(Probe::remedy)
+                            .filter(remedy -> !remedy.isEmpty())
+                            .collect(Collectors.joining(" ")));
+        }
+        console.table(table);
+        for (NodeHealth node : nodes) {
+            node.probes().stream()
+                    .filter(probe -> !probe.problem().isEmpty())
+                    .forEach(probe ->
+                            console.line(Text.bold(node.cluster() + "/" + node.node()), ": ", probe.problem()));
+        }
+    }
+
+    private static Text cell(Probe probe) {
+        return switch (probe.status()) {
+            case OK -> Text.good("ok");
+            case WARNING -> Text.warning("warning");
+            case FAILED -> Text.bad("failed");
+            case NONE -> Text.faint("-");
+            case UNKNOWN -> Text.faint("unknown");
+        };
+    }
+}

@@ -1,0 +1,60 @@
+package io.quiesce.app.cli.inventory;
+
+import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.SshAccess;
+import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PoweredRunner;
+import io.quiesce.remote.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretProblem;
+import io.quiesce.remote.ssh.SshCommandRunner;
+import io.quiesce.remote.ssh.SshSettings;
+import io.quiesce.remote.ssh.auth.Keyring;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of trying all nodes of an inventory, over the same connections that a run would use.
+ *
+ * @param warnings keys and secrets that cannot be used. One that a node needs also fails that node
+ */
+record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
+
+    static ConnectionCheck of(Inventory inventory) {
+        List<String> warnings = new ArrayList<>();
+        new Keyring().faults(inventory).forEach(fault -> warnings.add(fault.sentences()));
+        SecretProblem.of(inventory, new SecretFetcher(System.getenv()), true)
+                .forEach(problem -> warnings.add(text(problem)));
+        Map<Target, Node> nodes = AllNodes.of(inventory);
+        try (SshCommandRunner plain = new SshCommandRunner(
+                        target -> Optional.ofNullable(nodes.get(target)).map(ConnectionCheck::withoutSudo),
+                        SshSettings.DEFAULTS);
+                SshCommandRunner shells = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
+            PowerControls neverSwitching = new PowerControls(System.getenv(), shells::runOn, () -> false);
+            NodeProber prober =
+                    new NodeProber(plain, new PoweredRunner(shells, inventory, neverSwitching), shells::runOn);
+            return new ConnectionCheck(
+                    warnings, List.copyOf(AllNodes.each(nodes, prober::probe).values()));
+        }
+    }
+
+    /** What a secret store says about a failure is shown here only, since it goes into no record. */
+    private static String text(SecretProblem problem) {
+        String said = SecretMask.KNOWN.hide(problem.cause().errorOutput()).strip();
+        return said.isEmpty() ? problem.text() : problem.text() + " The command said: " + said;
+    }
+
+    private static Node withoutSudo(Node node) {
+        SshAccess ssh = node.ssh();
+        return new Node(
+                node.name(),
+                node.address(),
+                node.port(),
+                node.roles(),
+                new SshAccess(ssh.user(), ssh.options(), ssh.jump(), false));
+    }
+}

@@ -1,0 +1,183 @@
+package io.quiesce.app.start;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.quiesce.automation.metrics.MeasuredRunner;
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.database.LabDatabase;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.yaml.WatchedInventory;
+import io.quiesce.lab.Lab;
+import io.quiesce.record.transcript.SeenNodes;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PoweredRunner;
+import io.quiesce.remote.secrets.SecretFetcher;
+import io.quiesce.remote.secrets.SecretProblem;
+import io.quiesce.remote.secrets.SecretRunner;
+import io.quiesce.remote.ssh.SshCommandRunner;
+import io.quiesce.remote.ssh.SshSettings;
+import io.quiesce.remote.ssh.auth.KeyWatch;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.execution.engines.WorkSettings;
+import io.quiesce.run.execution.time.EngineTime;
+import io.quiesce.run.lease.RunInventories;
+import io.quiesce.run.reload.InventoryInForce;
+import io.quiesce.runbooks.RunOver;
+import io.quiesce.steps.support.StackSupport;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.flyway.FlywayMigrationStrategy;
+import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+/** Creates and wires the beans whose classes know neither each other nor Spring. */
+@Configuration(proxyBeanMethods = false)
+@ConfigurationPropertiesScan("io.quiesce")
+@EnableScheduling
+class Assembly {
+
+    /** The parallelism of {@link #everywhere}: more nodes than can be unresponsive at the same time. */
+    private static final int EVERYWHERE = 256;
+
+    @Bean
+    Clock clock() {
+        return Clock.systemUTC();
+    }
+
+    /** The zone in which people read times. The machine's own is taken if none is set. */
+    @Bean
+    ZoneId zone(@Value("${quiesce.zone:}") String name) {
+        ZoneId zone;
+        try {
+            zone = name.isBlank() ? ZoneId.systemDefault() : ZoneId.of(name.strip());
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    "quiesce.zone is '%s', expected a time zone such as Europe/Brussels or UTC".formatted(name), e);
+        }
+        TimeFormat.showIn(zone);
+        EngineTime.keepInUtc(zone);
+        return zone;
+    }
+
+    /** The first use of the database: creates or migrates the tables, then registers this engine. */
+    @Bean
+    FlywayMigrationStrategy entrance(
+            Presence presence,
+            LabDatabase database,
+            ObjectProvider<Lab> labWithoutInventory,
+            LabSettings settings,
+            ZoneId zone) {
+        return flyway -> presence.enter(() -> {
+            if (labWithoutInventory.getIfAvailable() != null && !settings.labDatabase()) {
+                database.require();
+            }
+            flyway.migrate();
+            database.recordOwner(settings.lab());
+        });
+    }
+
+    @Bean
+    WatchedInventory inventoryFile(
+            @Value("${quiesce.inventory:inventory.yml}") String file, List<StackSupport> stacks) {
+        // Spring would take a Path for a web resource, which cannot begin with ..
+        return new WatchedInventory(
+                Path.of(file), stacks.stream().map(StackSupport::stack).toList());
+    }
+
+    @Bean
+    InventoryInForce inventoryInForce(WatchedInventory file, RunInventories stored) {
+        return new InventoryInForce(file, stored);
+    }
+
+    @Bean
+    Inventory inventory(InventoryInForce inForce) {
+        return inForce.inventory();
+    }
+
+    /** The steps that diagrams may name. */
+    @Bean
+    StepCatalogue stepCatalogue() {
+        return StepCatalogue.ofProduct();
+    }
+
+    /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
+    @Bean(destroyMethod = "close", defaultCandidate = false)
+    SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
+        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
+    }
+
+    @Bean(destroyMethod = "close")
+    KeyWatch keyWatch(@Qualifier("shells") SshCommandRunner shells, Inventory inventory) {
+        KeyWatch watch = new KeyWatch(() -> shells.readKeys(inventory), Duration.ofMinutes(1));
+        inventory.onChange(watch::readSoon);
+        return watch;
+    }
+
+    /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */
+    @Bean
+    RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
+        return runId -> shells.removeWhatIsDue();
+    }
+
+    @Bean
+    PowerControls powerControls(@Qualifier("shells") SshCommandRunner shells, Presence presence) {
+        return new PowerControls(System.getenv(), shells::runOn, presence::mayAct);
+    }
+
+    /** Runs no command of a store here, since that could hold up the start. */
+    @Bean
+    SecretFetcher secretFetcher(Inventory inventory) {
+        SecretFetcher fetcher = new SecretFetcher(System.getenv());
+        Logger log = LoggerFactory.getLogger(SecretFetcher.class);
+        Runnable warn =
+                () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> log.warn("{}", problem.text()));
+        warn.run();
+        inventory.onChange(warn);
+        return fetcher;
+    }
+
+    @Bean
+    CommandRunner wire(
+            @Qualifier("shells") SshCommandRunner shells,
+            SeenNodes seen,
+            Inventory inventory,
+            PowerControls controls,
+            SecretFetcher secrets,
+            PrometheusRegistry figures) {
+        CommandRunner withSecrets = new SecretRunner(seen.watching(shells), inventory, secrets);
+        return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, controls), figures);
+    }
+
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService fanOutThreads() {
+        return Executors.newCachedThreadPool(DaemonThreads.named("node"));
+    }
+
+    /** A fan-out that is wide enough for unresponsive nodes not to delay the work on the other nodes. */
+    @Bean(defaultCandidate = false)
+    FanOut everywhere(ExecutorService fanOutThreads) {
+        return new FanOut(fanOutThreads, EVERYWHERE);
+    }
+
+    @Bean
+    FanOut fanOut(ExecutorService fanOutThreads, WorkSettings settings) {
+        return new FanOut(fanOutThreads, settings.nodes());
+    }
+}

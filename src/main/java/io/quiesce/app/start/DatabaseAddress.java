@@ -1,0 +1,98 @@
+package io.quiesce.app.start;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Adds the settings that Quiesce relies on to the JDBC URL. A setting that the URL already has is left alone.
+ *
+ * <p>H2 writes each commit at once, so that the commit survives a killed process. By default H2 writes up to half a
+ * second later. The transcript could then miss commands that the hosts received, and a step would repeat its acts under
+ * a new id. A power loss can still lose the last commits, because H2 does not wait for the disk.
+ *
+ * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
+ * Cancelling a running step could then stop the whole engine.
+ *
+ * <p>The PostgreSQL driver times out after half a minute. By default it waits for ever when the network drops all
+ * packets. The server is set to detect a dead engine quickly too. Otherwise an engine that lost power in a transaction
+ * would keep its locks for 15 minutes or more. Other engines could not take over its work meanwhile.
+ */
+final class DatabaseAddress implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    private static final String URL = "spring.datasource.url";
+
+    /** Matches an H2 URL whose path has no scheme other than {@code file:}. A single letter is a Windows drive. */
+    private static final Pattern ORDINARY_FILE = Pattern.compile("^(?i:jdbc:h2:(file:)?)(?![a-zA-Z]{2,}:)");
+
+    private static final Map<String, String> POSTGRESQL =
+            Map.of("ApplicationName", "quiesce", "connectTimeout", "5", "tcpKeepAlive", "true");
+
+    /** A statement of ours or of the engine's takes milliseconds. */
+    private static final Duration MAX_STATEMENT = Duration.ofSeconds(30);
+
+    /** Indexing 17 million words takes minutes. A migration that times out would begin again at each start. */
+    private static final Duration MAX_MIGRATION = Duration.ofHours(2);
+
+    private static final String INIT_SQL = "spring.datasource.hikari.connection-init-sql";
+
+    /** Lets the server drop dead sessions. The idle timeout is long, because a migration may be idle for minutes. */
+    private static final String DROP_DEAD_SESSIONS = "set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2;"
+            + " set tcp_keepalives_count = 3; set tcp_user_timeout = 11000;"
+            + " set idle_in_transaction_session_timeout = '10min'";
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
+        Map<String, Object> added = addedProperties(environment.getProperty(URL, ""));
+        added.keySet().removeIf(name -> !name.equals(URL) && environment.containsProperty(name));
+        environment.getPropertySources().addFirst(new MapPropertySource("reliable database", added));
+    }
+
+    /** Returns the Spring properties to set for this JDBC URL. */
+    static Map<String, Object> addedProperties(String url) {
+        Map<String, Object> added = new TreeMap<>();
+        if (!url.equals(reliableUrl(url))) {
+            added.put(URL, reliableUrl(url));
+        }
+        if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
+            added.put(INIT_SQL, DROP_DEAD_SESSIONS);
+            // with its own URL, Flyway opens its own connection, and then needs the user and the password too
+            added.put("spring.flyway.url", postgresUrl(url, MAX_MIGRATION));
+            added.put("spring.flyway.user", "${spring.datasource.username:}");
+            added.put("spring.flyway.password", "${spring.datasource.password:}");
+        }
+        return added;
+    }
+
+    static String reliableUrl(String url) {
+        String lowerCase = url.toLowerCase(Locale.ROOT);
+        if (lowerCase.startsWith("jdbc:postgresql:")) {
+            return postgresUrl(url, MAX_STATEMENT);
+        }
+        if (!lowerCase.startsWith("jdbc:h2:") || lowerCase.startsWith("jdbc:h2:mem:")) {
+            return url;
+        }
+        String uninterrupted = ORDINARY_FILE.matcher(url).replaceFirst("jdbc:h2:async:");
+        return lowerCase.contains(";write_delay=") ? uninterrupted : uninterrupted + ";WRITE_DELAY=0";
+    }
+
+    private static String postgresUrl(String url, Duration socketTimeout) {
+        Map<String, String> settings = new TreeMap<>(POSTGRESQL);
+        settings.put("socketTimeout", String.valueOf(socketTimeout.toSeconds()));
+        StringBuilder all = new StringBuilder(url);
+        settings.forEach((name, value) -> {
+            if (!url.matches(".*[?&]" + name + "=.*")) {
+                String separator = all.indexOf("?") < 0 ? "?" : "&";
+                all.append(separator + name + "=" + value);
+            }
+        });
+        return all.toString();
+    }
+}

@@ -1,0 +1,48 @@
+package io.quiesce.app.start;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.web.servlet.context.ServletWebServerApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Prints the URLs to open, once the application is ready. */
+@Component
+final class Greeting {
+
+    private final ServletWebServerApplicationContext web;
+    private final String path;
+    private final boolean lab;
+
+    Greeting(
+            ServletWebServerApplicationContext web,
+            @Value("${server.servlet.context-path:}") String path,
+            LabSettings settings) {
+        this.web = web;
+        this.path = path;
+        this.lab = settings.lab();
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void greet() {
+        String at = "http://localhost:" + web.getWebServer().getPort() + path;
+        String block = lab
+                ? """
+
+                  Quiesce is ready. This is a lab: its hosts are simulated, nothing real can be harmed.
+                    Now       %1$s/
+                    Tasklist  %1$s/camunda/app/tasklist/
+                    Lab       %1$s/lab
+                    Logins    operator, approver, auditor, editor, admin, powersupply; the password is lab
+
+                  """
+                : """
+
+                  Quiesce is ready.
+                    Now       %1$s/
+                    Tasklist  %1$s/camunda/app/tasklist/
+
+                  """;
+        System.out.print(block.formatted(at));
+    }
+}

@@ -1,0 +1,53 @@
+package io.quiesce.app.start;
+
+import io.quiesce.lab.Lab;
+import io.quiesce.lab.LabOptions;
+import io.quiesce.lab.LabWeb;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Starts the lab when no inventory is configured and the working directory has none. The lab hands over only files. The
+ * rest of the application does not know that the nodes are pretended.
+ */
+final class LabWithoutInventory implements ApplicationContextInitializer<GenericApplicationContext> {
+
+    /** A pretended node goes down or comes up within seconds. */
+    private static final Map<String, Object> SHORT_TIMEOUTS = Map.of(
+            "quiesce.drain.stuck-after",
+            "30s",
+            "quiesce.drain.down-within",
+            "45s",
+            "quiesce.start.answer-within",
+            "2m",
+            "quiesce.vxvm.done-within",
+            "1m",
+            // the nodes share the processors of this machine
+            "quiesce.schedule.at-once",
+            "1");
+
+    @Override
+    public void initialize(GenericApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
+        if (environment.containsProperty("quiesce.inventory") || Files.exists(Path.of("inventory.yml"))) {
+            return;
+        }
+        Lab lab = Lab.start(
+                Path.of(environment.getProperty("quiesce.lab-directory", "data/lab")),
+                new LabOptions(environment.getProperty("quiesce.lab-pace", Double.class, 1.0)));
+        // listen on loopback only, because the lab's passwords are public
+        Map<String, Object> enforced = Map.of(
+                "quiesce.inventory", lab.inventory().toString(),
+                "quiesce.lab", "true",
+                "server.address", "127.0.0.1");
+        environment.getPropertySources().addFirst(new MapPropertySource("lab", enforced));
+        environment.getPropertySources().addLast(new MapPropertySource("lab patience", SHORT_TIMEOUTS));
+        context.registerBean(Lab.class, () -> lab);
+        context.registerBean(LabWeb.class);
+    }
+}

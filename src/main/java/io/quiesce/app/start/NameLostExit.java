@@ -1,0 +1,31 @@
+package io.quiesce.app.start;
+
+import io.quiesce.run.execution.engines.NameLost;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Exits when another engine has taken this engine's name. A supervisor sees the exit and may restart the process. */
+@Component
+final class NameLostExit {
+
+    private static final Logger log = LoggerFactory.getLogger(NameLostExit.class);
+
+    private final ApplicationContext application;
+
+    NameLostExit(ApplicationContext application) {
+        this.application = application;
+    }
+
+    @EventListener
+    void end(NameLost lost) {
+        log.error("{} It ends.", lost.sentence());
+        // use a new, non-daemon thread: the calling thread is a daemon, and the shutdown stops it
+        Thread exit = new Thread(() -> System.exit(SpringApplication.exit(application, () -> 1)), "exit");
+        exit.setDaemon(false);
+        exit.start();
+    }
+}

@@ -1,0 +1,3 @@
+package io.quiesce.automation.metrics;
+
+record RunCount(String runbook, String cluster, long number) {}

@@ -1,0 +1,63 @@
+package io.quiesce.automation.metrics;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.runbooks.deploy.NotDeployed;
+import java.time.Clock;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Registers the metrics and the health indicator of Quiesce with Spring Boot's actuator. */
+@Configuration(proxyBeanMethods = false)
+class WatchConfiguration {
+
+    /** Spring Boot adds the JVM's metrics to this registry and serves it at {@code /actuator/prometheus}. */
+    @Bean
+    PrometheusRegistry prometheusRegistry() {
+        return new PrometheusRegistry();
+    }
+
+    @Bean
+    Gauges figures(
+            PrometheusRegistry registry,
+            CountQueries counting,
+            Inventory inventory,
+            NotDeployed notDeployed,
+            Presence presence,
+            Clock clock) {
+        Gauges figures =
+                new Gauges(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
+        registry.register(figures);
+        return figures;
+    }
+
+    @Bean
+    StateGauges stateGauges(PrometheusRegistry registry, ClusterStatus status, Inventory inventory) {
+        StateGauges gauges = new StateGauges(status::all, inventory);
+        registry.register(gauges);
+        return gauges;
+    }
+
+    @Bean
+    ReadinessGauges readinessGauges(
+            PrometheusRegistry registry, Readinesses readinesses, ReadOnlyRuns runs, Clock clock) {
+        ReadinessGauges gauges = new ReadinessGauges(readinesses, runs, clock);
+        registry.register(gauges);
+        return gauges;
+    }
+
+    /**
+     * Reports whether this engine may act, as part of readiness. This also reveals an unreachable or full database,
+     * because each heartbeat writes to it. The check itself is cheap and never waits for a connection.
+     */
+    @Bean
+    HealthIndicator engineHealthIndicator(Presence presence) {
+        return () -> (presence.mayAct() ? Health.up() : Health.outOfService()).build();
+    }
+}

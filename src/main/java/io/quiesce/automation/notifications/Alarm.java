@@ -1,0 +1,123 @@
+package io.quiesce.automation.notifications;
+
+import io.quiesce.automation.notifications.AlarmRows.OpenAlarm;
+import io.quiesce.automation.notifications.channels.HomeAddress;
+import io.quiesce.automation.notifications.channels.NoticeSettings;
+import io.quiesce.automation.notifications.channels.Receivers;
+import io.quiesce.automation.notifications.channels.WebhookForm;
+import io.quiesce.automation.notifications.message.Notice;
+import io.quiesce.automation.notifications.message.NoticeChannel;
+import io.quiesce.automation.notifications.message.NoticeKind;
+import io.quiesce.automation.notifications.message.NoticeStage;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/**
+ * Immediately alerts every group that has an address, even groups that may not answer. A cluster has at most one open
+ * alarm. All of its messages have the same subject, so that Alertmanager shows one alert until the alarm is resolved.
+ * Uses the caller's transaction. {@link Delivery} sends the messages shortly afterwards.
+ */
+@Component
+public final class Alarm {
+
+    private final MatterRows matters;
+    private final AlarmRows alarms;
+    private final Outbox outbox;
+    private final Receivers receivers;
+    private final HomeAddress home;
+    private final NoticeSettings settings;
+    private final Clock clock;
+
+    Alarm(
+            MatterRows matters,
+            AlarmRows alarms,
+            Outbox outbox,
+            Receivers receivers,
+            HomeAddress home,
+            NoticeSettings settings,
+            Clock clock) {
+        this.matters = matters;
+        this.alarms = alarms;
+        this.outbox = outbox;
+        this.receivers = receivers;
+        this.home = home;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * Opens the cluster's alarm, or adds a message to the open one.
+     *
+     * @param key identifies the message, which is sent only once; at most 58 characters
+     * @param run the id of the run that the message is about, whose end resolves the alarm; empty if there is none
+     * @return false if a message with this key was sent before
+     */
+    public boolean raise(String key, String run, String cluster, String what, String detail) {
+        Instant now = Instant.now(clock);
+        Optional<Matter> matter = matters.recordOnce(NoticeKind.ALARM, "alarm-" + key, run, now);
+        if (matter.isEmpty()) {
+            return false;
+        }
+        alarms.expire(cluster, now.minus(WebhookForm.ALARM_LIFETIME), now);
+        Optional<OpenAlarm> open = alarms.open(cluster);
+        alarms.add(cluster, matter.get());
+        Notice first =
+                Notice.news(NoticeKind.ALARM, run, matter.get().subject(), cluster, what, detail, now, link(run));
+        Notice notice = open.map(alarm -> first.following(alarm.subject(), alarm.since(), NoticeStage.AGAIN))
+                .orElse(first);
+        outbox.queue(matter.get(), groups(), notice);
+        return true;
+    }
+
+    /** Tells all groups something, once per key, without opening an alarm. The parameters are those of {@link #raise}. */
+    public void inform(String key, String run, String cluster, String what, String detail) {
+        Instant now = Instant.now(clock);
+        matters.recordOnce(NoticeKind.MESSAGE, "info-" + key, run, now).ifPresent(matter -> {
+            Notice notice =
+                    Notice.news(NoticeKind.MESSAGE, run, matter.subject(), cluster, what, detail, now, link(run));
+            outbox.queue(matter, groups(), notice);
+        });
+    }
+
+    /** Resolves the cluster's alarm and tells all groups. Does nothing if no alarm is open. */
+    public void resolve(String cluster, String what, String detail) {
+        alarms.open(cluster).ifPresent(alarm -> close(alarm, what, detail, Set.of(NoticeChannel.values())));
+    }
+
+    /** Resolves the alarms whose run has ended. Sends no mail, because the end of a run has a notice of its own. */
+    void resolveEnded() {
+        for (String cluster : alarms.clustersWithEndedRun()) {
+            alarms.open(cluster)
+                    .ifPresent(alarm -> close(alarm, "The shutdown run has ended", "", Set.of(NoticeChannel.WEBHOOK)));
+        }
+    }
+
+    private void close(OpenAlarm alarm, String what, String detail, Set<NoticeChannel> channels) {
+        Instant now = Instant.now(clock);
+        if (!alarms.close(alarm.cluster(), now)) {
+            return;
+        }
+        String key = "alarm-" + UUID.randomUUID();
+        Matter matter =
+                matters.recordOnce(NoticeKind.ALARM, key, alarm.run(), now).orElseThrow();
+        alarms.addClosed(alarm.cluster(), matter);
+        Notice notice = Notice.news(
+                        NoticeKind.ALARM, alarm.run(), key, alarm.cluster(), what, detail, now, link(alarm.run()))
+                .following(alarm.subject(), alarm.since(), NoticeStage.OVER);
+        receivers.routes(groups()).stream()
+                .filter(route -> channels.contains(route.channel()))
+                .forEach(route -> outbox.queue(matter, route, notice));
+    }
+
+    private Set<String> groups() {
+        return settings.groups().keySet();
+    }
+
+    private String link(String run) {
+        return run.isEmpty() ? home.ofFrontPage() : home.ofRun(run);
+    }
+}

@@ -1,0 +1,98 @@
+package io.quiesce.automation.notifications;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores which matters form a cluster's alarm. Each message is a matter whose topic is the name of the cluster. */
+@Component
+final class AlarmRows {
+
+    private final JdbcClient jdbc;
+
+    AlarmRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * An alarm that is not resolved yet.
+     *
+     * @param subject the subject of its first message
+     * @param run the run of its latest message; empty if that has none
+     */
+    record OpenAlarm(String cluster, String subject, Instant since, String run) {}
+
+    Optional<OpenAlarm> open(String cluster) {
+        List<OpenAlarm> messages = jdbc.sql("select * from matter where topic = ? and over_at is null order by no")
+                .param(cluster)
+                .query((row, index) -> new OpenAlarm(
+                        cluster,
+                        row.getString("subject"),
+                        row.getObject("since", OffsetDateTime.class).toInstant(),
+                        row.getString("root_id")))
+                .list();
+        return messages.stream()
+                .reduce((first, later) -> new OpenAlarm(cluster, first.subject(), first.since(), later.run()));
+    }
+
+    /** Makes the message a part of the cluster's open alarm. */
+    void add(String cluster, Matter message) {
+        jdbc.sql("update matter set topic = ?, over_at = null where no = ?")
+                .params(cluster, message.no())
+                .update();
+    }
+
+    /** Adds the message that resolves the alarm. */
+    void addClosed(String cluster, Matter message) {
+        jdbc.sql("update matter set topic = ? where no = ?")
+                .params(cluster, message.no())
+                .update();
+    }
+
+    /** Closes an alarm that nobody resolved, if its latest message is older than {@code before}. */
+    void expire(String cluster, Instant before, Instant now) {
+        String sql = "select count(*) from matter where topic = ? and over_at is null and since >= ?";
+        long recent = jdbc.sql(sql)
+                .params(cluster, before.atOffset(ZoneOffset.UTC))
+                .query(Long.class)
+                .single();
+        if (recent == 0) {
+            close(cluster, now);
+        }
+    }
+
+    /**
+     * Closes the cluster's alarm, and drops the retries of its webhook calls, which would fire the alert again.
+     *
+     * @return false if no alarm was open, for example because another engine was faster
+     */
+    boolean close(String cluster, Instant now) {
+        int closed = jdbc.sql("update matter set over_at = ? where topic = ? and over_at is null")
+                .params(now.atOffset(ZoneOffset.UTC), cluster)
+                .update();
+        jdbc.sql(
+                        """
+                        update notice set state = 'DROPPED'
+                        where state = 'WAITING' and way = 'WEBHOOK' and stage <> 'OVER'
+                          and matter_no in (select no from matter where topic = ?)""")
+                .param(cluster)
+                .update();
+        return closed > 0;
+    }
+
+    /** Returns the clusters whose open alarm was last about a run that has since ended. */
+    List<String> clustersWithEndedRun() {
+        return jdbc.sql(
+                        """
+                        select m.topic from matter m
+                        where m.topic is not null and m.over_at is null and m.root_id <> ''
+                          and not exists (select 1 from matter later where later.topic = m.topic and later.no > m.no)
+                          and not exists (select 1 from ACT_RU_EXECUTION E where E.ID_ = m.root_id)""")
+                .query(String.class)
+                .list();
+    }
+}

@@ -1,0 +1,85 @@
+package io.quiesce.automation.notifications;
+
+import io.quiesce.automation.notifications.channels.HomeAddress;
+import io.quiesce.automation.notifications.channels.Receivers;
+import io.quiesce.automation.notifications.message.Notice;
+import io.quiesce.automation.notifications.message.NoticeKind;
+import io.quiesce.inventory.ClusterRight;
+import io.quiesce.record.seal.SealAudience;
+import io.quiesce.run.approval.ClusterRules;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Notifies groups, once, of a question or of news that belongs to no run. Uses the caller's transaction. */
+@Component
+public final class Appeal implements SealAudience {
+
+    private final MatterRows rows;
+    private final Matters matters;
+    private final Outbox outbox;
+    private final Receivers receivers;
+    private final HomeAddress home;
+    private final ClusterRules rules;
+    private final Clock clock;
+
+    Appeal(
+            MatterRows rows,
+            Matters matters,
+            Outbox outbox,
+            Receivers receivers,
+            HomeAddress home,
+            ClusterRules rules,
+            Clock clock) {
+        this.rows = rows;
+        this.matters = matters;
+        this.outbox = outbox;
+        this.receivers = receivers;
+        this.home = home;
+        this.rules = rules;
+        this.clock = clock;
+    }
+
+    /** Whether the group has an address. */
+    public boolean reaches(String group) {
+        return !receivers.routes(List.of(group)).isEmpty();
+    }
+
+    /**
+     * Queues the message. {@link Delivery} sends it shortly afterwards.
+     *
+     * @param subject the unique key of the question, at most 64 characters
+     * @param group the role that may answer, which the groups of the clusters narrow
+     * @param question one sentence that does not name the cluster
+     * @param page the page on which people answer, such as {@code runs}
+     */
+    public void ask(String subject, String group, List<String> clusters, String question, String detail, String page) {
+        Instant now = Instant.now(clock);
+        Matter matter = rows.recordAppeal(subject, now);
+        List<String> ofClusters = clusters.stream()
+                .flatMap(cluster -> rules.of(cluster).groupsOf(ClusterRight.ANSWER).stream())
+                .distinct()
+                .toList();
+        List<String> mayAnswer = ofClusters.isEmpty() ? List.of(group) : ofClusters;
+        Notice notice = Notice.appeal(
+                subject, String.join(", ", clusters), question, detail, mayAnswer, now, home.ofPage(page));
+        outbox.queue(matter, receivers.toAsk(ofClusters, List.of(group)), notice);
+    }
+
+    /** Queues news for those of the groups that have an address, unless this subject was told before. */
+    @Override
+    public void tell(String subject, List<String> groups, String what, String detail, String page) {
+        if (groups.stream().anyMatch(this::reaches)) {
+            Instant now = Instant.now(clock);
+            Notice notice = Notice.news(NoticeKind.MESSAGE, "", subject, "", what, detail, now, home.ofPage(page));
+            rows.recordOnce(NoticeKind.MESSAGE, subject, "", now)
+                    .ifPresent(matter -> outbox.queue(matter, groups, notice));
+        }
+    }
+
+    /** Closes a question that no longer needs an answer. */
+    public void close(String subject, String how) {
+        rows.of(subject).ifPresent(matter -> matters.close(matter, how, Instant.now(clock)));
+    }
+}

@@ -1,0 +1,119 @@
+package io.quiesce.automation.notifications;
+
+import io.quiesce.automation.notifications.NoticeRows.QueuedNotice;
+import io.quiesce.automation.notifications.channels.NotDelivered;
+import io.quiesce.automation.notifications.channels.NoticeSettings;
+import io.quiesce.automation.notifications.channels.NotificationSender;
+import io.quiesce.automation.notifications.channels.Receipt;
+import io.quiesce.automation.notifications.message.Wording;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.execution.engines.WorkSettings;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tries to send queued notices, and records the result of each try in the queue and in the run. */
+@Component
+final class DeliveryTries {
+
+    private static final Logger log = LoggerFactory.getLogger(DeliveryTries.class);
+    /** With the default pauses, these tries take about a day. */
+    private static final int MAX_TRIES = 30;
+
+    private final NoticeRows rows;
+    private final NotificationSender sender;
+    private final Transcript transcript;
+    private final NoticeSettings settings;
+    private final String engine;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    DeliveryTries(
+            NoticeRows rows,
+            NotificationSender sender,
+            Transcript transcript,
+            NoticeSettings settings,
+            WorkSettings work,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.rows = rows;
+        this.sender = sender;
+        this.transcript = transcript;
+        this.settings = settings;
+        this.engine = work.engine();
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /**
+     * Sends in order until one notice fails. The rest would fail too, and wait for the next poll.
+     *
+     * @return how long the server asked to be left alone; zero if it did not ask
+     */
+    Duration deliver(List<QueuedNotice> notices) {
+        try {
+            for (QueuedNotice queued : notices) {
+                try {
+                    deliver(queued);
+                } catch (NotDelivered e) {
+                    transaction.executeWithoutResult(status -> recordFailure(queued, e.reason(), e.retryAfter()));
+                    return e.retryAfter();
+                }
+            }
+        } catch (RuntimeException e) {
+            log.warn("what became of a notice could not be kept: {}", e.toString());
+        }
+        return Duration.ZERO;
+    }
+
+    private void deliver(QueuedNotice queued) throws NotDelivered {
+        if (rows.claim(queued, engine)) {
+            String id = "notice-%d-%s".formatted(queued.no(), queued.notice().subject());
+            Receipt receipt = sender.send(queued.route(), queued.notice(), id, queued.deferredTo());
+            transaction.executeWithoutResult(status -> recordReceipt(queued, receipt));
+        }
+    }
+
+    private void recordReceipt(QueuedNotice queued, Receipt receipt) {
+        boolean isComplete = receipt.deferred().isEmpty();
+        if (isComplete ? rows.markSent(queued, engine) : rows.deferTo(queued, engine, receipt.deferred())) {
+            note(queued, "Told %s%s: %s".formatted(queued.route(), receipt.addresses(), sentence(queued)));
+        }
+        if (!isComplete) {
+            recordFailure(queued, receipt.deferral(), Duration.ZERO);
+        }
+    }
+
+    private void recordFailure(QueuedNotice queued, String why, Duration retryAfter) {
+        int tries = queued.tries() + 1;
+        List<Duration> pauses = settings.backOff();
+        // the last pause of the list repeats
+        Duration pause = Collections.max(List.of(pauses.get(Math.min(tries, pauses.size()) - 1), retryAfter));
+        log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
+        if (tries >= MAX_TRIES) {
+            rows.giveUp(queued, engine);
+        } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
+            return;
+        }
+        note(
+                queued,
+                "Could not tell %s: %s Try %d failed: %s.".formatted(queued.route(), sentence(queued), tries, why));
+    }
+
+    private static String sentence(QueuedNotice queued) {
+        return Wording.withFullStop(Wording.sentence(queued.notice()));
+    }
+
+    /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */
+    private void note(QueuedNotice queued, String text) {
+        if (!queued.notice().run().isEmpty()) {
+            transcript.note(queued.notice().run(), text);
+        }
+    }
+}

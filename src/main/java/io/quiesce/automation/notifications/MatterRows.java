@@ -1,0 +1,235 @@
+package io.quiesce.automation.notifications;
+
+import io.quiesce.automation.notifications.message.NoticeKind;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes the table of matters. Joins the engine's tables to see whether a matter is still open. */
+@Component
+final class MatterRows {
+
+    private static final Logger log = LoggerFactory.getLogger(MatterRows.class);
+
+    private static final String QUESTIONS =
+            """
+            select E.ROOT_PROC_INST_ID_ as run, T.ID_ as subject, T.CREATE_TIME_ as since
+            from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
+            where not exists (select 1 from matter m where m.subject = T.ID_)
+            order by T.CREATE_TIME_""";
+
+    /** The engine copies an incident to each calling process. Only the original counts. A read-only run ends by itself. */
+    private static final String INCIDENTS =
+            """
+            select E.ROOT_PROC_INST_ID_ as run, I.ID_ as subject, I.INCIDENT_TIMESTAMP_ as since
+            from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
+            where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)
+              and not exists (select 1 from matter m where m.subject = I.ID_)
+              and E.ROOT_PROC_INST_ID_ not in (select root_id from read_only_run)
+            order by I.INCIDENT_TIMESTAMP_""";
+
+    /** Cleaning up after a deleted run is no step of a diagram, so it has no incident. */
+    private static final String CLEAN_UPS =
+            """
+            select w.root_id as run, w.id as subject, w.created_at as since from work w
+            where w.state = 'STUCK' and w.activity_instance_id is null
+              and not exists (select 1 from matter m where m.subject = w.id)""";
+
+    /** Skips matters without {@code due_at}. They are questions of {@link Appeal}, which have no task. */
+    private static final String GONE =
+            """
+            select * from matter m
+            where m.over_at is null and m.due_at is not null
+              and not exists (select 1 from ACT_RU_TASK T where T.ID_ = m.subject)
+              and not exists (select 1 from ACT_RU_INCIDENT I where I.ID_ = m.subject)
+              and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')""";
+
+    private final JdbcClient jdbc;
+
+    MatterRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Records the end of a run in the caller's transaction, unless it is read-only, or a child whose series tells of
+     * its own end. A second call changes nothing and does not throw.
+     */
+    void recordEnd(String run, Instant now) {
+        String silent =
+                """
+                select (select count(*) from read_only_run where root_id = :run)
+                    + (select count(*) from child_run where child_id = :run)""";
+        if (of(run).isEmpty()
+                && jdbc.sql(silent).param("run", run).query(Long.class).single() == 0) {
+            insert(NoticeKind.END, run, run, now, now, now);
+        }
+    }
+
+    /** Like {@link #recordEnd}, but the caller queues the notices. Returns empty if the subject is already known. */
+    Optional<Matter> recordOnce(NoticeKind kind, String subject, String run, Instant now) {
+        if (of(subject).isPresent()) {
+            return Optional.empty();
+        }
+        insert(kind, run, subject, now, null, now);
+        return of(subject);
+    }
+
+    /** Records a question that belongs to no run. The caller queues the notices and later closes the matter. */
+    Matter recordAppeal(String subject, Instant now) {
+        insert(NoticeKind.QUESTION, "", subject, now, null, null);
+        return of(subject).orElseThrow();
+    }
+
+    Optional<Matter> of(String subject) {
+        String sql = "select * from matter where subject = ?";
+        return jdbc.sql(sql).param(subject).query(MatterRows::matter).optional();
+    }
+
+    /** Records a matter for each new question, incident and stuck clean-up. */
+    void recordNew(Instant now) {
+        recordNew(NoticeKind.QUESTION, QUESTIONS, now);
+        recordNew(NoticeKind.STUCK, INCIDENTS, now);
+        recordNew(NoticeKind.STUCK, CLEAN_UPS, now);
+    }
+
+    private void recordNew(NoticeKind kind, String query, Instant now) {
+        record NewMatter(String run, String subject, Instant since) {}
+        List<NewMatter> matters = jdbc.sql(query)
+                .query((row, index) -> new NewMatter(
+                        row.getString(1), row.getString(2), row.getTimestamp(3).toInstant()))
+                .list();
+        for (NewMatter found : matters) {
+            try {
+                insert(kind, found.run(), found.subject(), found.since(), now, null);
+            } catch (DuplicateKeyException anotherEngineWasFaster) {
+                log.debug("another engine has found {} at the same moment", found.subject());
+            }
+        }
+    }
+
+    private void insert(
+            NoticeKind kind, String run, String subject, Instant since, @Nullable Instant due, @Nullable Instant over) {
+        String sql =
+                """
+                insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
+                values (?, ?, ?, ?, 0, ?, ?)""";
+        jdbc.sql(sql)
+                .params(run, kind.name(), subject, time(since), time(due), time(over))
+                .update();
+    }
+
+    /** Returns the open matters whose task, incident or stuck clean-up is gone. */
+    List<Matter> gone() {
+        return jdbc.sql(GONE).query(MatterRows::matter).list();
+    }
+
+    /** Returns the matters for which a notice is due, oldest first. */
+    List<Matter> due(Instant now) {
+        String sql = "select * from matter where due_at <= ? order by since, no";
+        return jdbc.sql(sql).param(time(now)).query(MatterRows::matter).list();
+    }
+
+    /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
+    boolean countNotification(Matter matter, @Nullable Instant next) {
+        String sql =
+                """
+                update matter set times_told = times_told + 1, due_at = ?
+                where no = ? and times_told = ? and due_at is not null""";
+        return jdbc.sql(sql).params(time(next), matter.no(), matter.timesTold()).update() == 1;
+    }
+
+    /** Marks the matter as over. Returns false if it was already closed, for example by another engine. */
+    boolean close(Matter matter, Instant now) {
+        String sql = "update matter set over_at = ?, due_at = null where no = ? and over_at is null";
+        return jdbc.sql(sql).params(time(now), matter.no()).update() == 1;
+    }
+
+    /**
+     * A question that is open.
+     *
+     * @param takenBy empty if nobody has claimed it
+     */
+    record UnansweredTask(String name, String takenBy) {}
+
+    Optional<UnansweredTask> question(String task) {
+        String sql =
+                """
+                select coalesce(NAME_, TASK_DEF_KEY_, '') as name, coalesce(ASSIGNEE_, '') as takenBy
+                from ACT_RU_TASK where ID_ = ?""";
+        return jdbc.sql(sql).param(task).query(UnansweredTask.class).optional();
+    }
+
+    List<String> candidateGroups(String task) {
+        return candidates(task, "GROUP_ID_");
+    }
+
+    List<String> candidatePeople(String task) {
+        return candidates(task, "USER_ID_");
+    }
+
+    private List<String> candidates(String task, String column) {
+        String sql =
+                """
+                select distinct %1$s from ACT_RU_IDENTITYLINK
+                where TASK_ID_ = ? and TYPE_ = 'candidate' and %1$s is not null order by %1$s"""
+                        .formatted(column);
+        return jdbc.sql(sql).param(task).query(String.class).list();
+    }
+
+    /**
+     * The reason why a step or a clean-up is stuck.
+     *
+     * @param diagram the id of the process definition; empty for a clean-up, which is not a step of a diagram
+     * @param activity the id of the step, or "Cleaning up"
+     */
+    record StuckCause(Optional<String> diagram, String activity, String problem) {}
+
+    Optional<StuckCause> stuckCause(String subject) {
+        String sql =
+                """
+                select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')
+                from ACT_RU_INCIDENT I where I.ID_ = :subject
+                union all
+                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject""";
+        return jdbc
+                .sql(sql)
+                .param("subject", subject)
+                .query((row, index) -> new StuckCause(
+                        Optional.of(row.getString(1)).filter(id -> !id.isEmpty()), row.getString(2), row.getString(3)))
+                .list()
+                .stream()
+                .findFirst();
+    }
+
+    /** Returns a sentence with the person and the choice; empty if the question closed without an answer. */
+    Optional<String> answer(String task) {
+        return jdbc.sql("select person, choice from decision where task_id = ? order by no desc limit 1")
+                .param(task)
+                .query((row, index) -> (row.getString(1) + " answered: " + row.getString(2)).strip())
+                .optional();
+    }
+
+    private static Matter matter(ResultSet row, int index) throws SQLException {
+        return new Matter(
+                row.getLong("no"),
+                row.getString("root_id"),
+                NoticeKind.valueOf(row.getString("kind")),
+                row.getString("subject"),
+                row.getObject("since", OffsetDateTime.class).toInstant(),
+                row.getInt("times_told"));
+    }
+
+    private static @Nullable OffsetDateTime time(@Nullable Instant moment) {
+        return moment == null ? null : moment.atOffset(ZoneOffset.UTC);
+    }
+}

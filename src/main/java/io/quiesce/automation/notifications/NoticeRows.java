@@ -1,0 +1,176 @@
+package io.quiesce.automation.notifications;
+
+import io.quiesce.automation.notifications.message.Notice;
+import io.quiesce.automation.notifications.message.NoticeChannel;
+import io.quiesce.automation.notifications.message.NoticeRoute;
+import io.quiesce.core.basics.Json;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The queue of messages. Each update is one statement that checks the expected state, so engines can share it. */
+@Component
+final class NoticeRows {
+
+    /** The state of a requeued message. It is dropped if its matter is over, or it could follow the all-clear. */
+    private static final String REQUEUED =
+            """
+            case when stage <> 'OVER' and exists (
+                select 1 from matter m
+                where m.no = notice.matter_no and m.over_at is not null
+                  and (m.kind not in ('END', 'ALARM', 'MESSAGE') or (m.topic is not null and notice.way = 'WEBHOOK')))
+            then 'DROPPED' else 'WAITING' end""";
+
+    private final JdbcClient jdbc;
+
+    NoticeRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * A message that waits to be sent.
+     *
+     * @param deferredTo the only addresses that still lack this mail; empty if nobody has received it
+     */
+    record QueuedNotice(long no, NoticeRoute route, Notice notice, int tries, List<String> deferredTo) {}
+
+    void insert(Matter matter, NoticeRoute route, Notice notice) {
+        String sql =
+                """
+                insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
+                values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)""";
+        jdbc.sql(sql)
+                .params(matter.run(), matter.no(), route.channel().name(), String.join(",", route.groups()))
+                // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
+                .params(notice.stage().name(), Json.write(notice), notice.at().atOffset(ZoneOffset.UTC))
+                .update();
+    }
+
+    /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
+    List<QueuedNotice> due(Instant now) {
+        String sql =
+                """
+                select * from notice
+                where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only""";
+        return jdbc.sql(sql)
+                .param(now.atOffset(ZoneOffset.UTC))
+                .query(this::queued)
+                .list();
+    }
+
+    /**
+     * Claims a message for this engine. Returns false if another engine was faster, or is still sending these groups an
+     * earlier message about the matter or alarm. The all-clear must not overtake the first notice.
+     */
+    boolean claim(QueuedNotice notice, String engine) {
+        String sql =
+                """
+                update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
+                where no = ? and state = 'WAITING' and not exists (
+                    select 1 from notice earlier
+                    join matter its on its.no = earlier.matter_no
+                    join matter own on own.no = its.no or own.topic = its.topic
+                    where own.no = notice.matter_no and earlier.way = notice.way
+                      and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""";
+        return update(sql, engine, notice.no()) == 1;
+    }
+
+    /** Marks the message as sent. Returns false if another engine has taken it over. */
+    boolean markSent(QueuedNotice notice, String engine) {
+        String sql = "update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql, notice.no(), engine) == 1;
+    }
+
+    /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
+    boolean putOff(QueuedNotice notice, String engine, Instant until) {
+        String sql = "update notice set due_at = ?, state = %s where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql.formatted(REQUEUED), until.atOffset(ZoneOffset.UTC), notice.no(), engine) == 1;
+    }
+
+    /** Limits the further tries of a mail to these addresses. Returns false if another engine has taken it over. */
+    boolean deferTo(QueuedNotice notice, String engine, List<String> addresses) {
+        String sql = "update notice set deferred_to = ? where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql, String.join("\n", addresses), notice.no(), engine) == 1;
+    }
+
+    void giveUp(QueuedNotice notice, String engine) {
+        String sql = "update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?";
+        update(sql, notice.no(), engine);
+    }
+
+    /** Drops the unsent messages about a matter, because they are out of date. */
+    void dropWaiting(Matter matter) {
+        update("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'", matter.no());
+    }
+
+    /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
+    int takeBack(String engine) {
+        String sql = "update notice set state = %s where state = 'SENDING' and engine = ?";
+        return update(sql.formatted(REQUEUED), engine);
+    }
+
+    /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
+    int takeOver() {
+        String sql =
+                """
+                update notice set state = %s
+                where state = 'SENDING' and claimed_at < current_timestamp - interval '5' minute"""
+                        .formatted(REQUEUED);
+        return jdbc.sql(sql).update();
+    }
+
+    /** Returns the groups whose webhook was called about this matter, successfully or not. */
+    Set<String> calledGroups(Matter matter) {
+        String sql = "select distinct to_groups from notice where matter_no = ? and way = 'WEBHOOK' and tries > 0";
+        return groups(sql, matter.no());
+    }
+
+    /** Returns the groups that were sent any notice about this run or its children, successfully or not. */
+    Set<String> toldGroups(String run) {
+        String sql =
+                """
+                select to_groups from notice where root_id = ? and tries > 0
+                union select to_groups from child_run join notice on root_id = child_id where parent_id = ? and tries > 0""";
+        return groups(sql, run, run);
+    }
+
+    private Set<String> groups(String query, Object... keys) {
+        Set<String> groups = new TreeSet<>();
+        jdbc.sql(query)
+                .params(keys)
+                .query(String.class)
+                .list()
+                .forEach(each -> groups.addAll(List.of(each.split(","))));
+        return groups;
+    }
+
+    Optional<Notice> last(Matter matter) {
+        String sql = "select body from notice where matter_no = ? order by no desc fetch first 1 rows only";
+        return jdbc.sql(sql).param(matter.no()).query(String.class).optional().map(this::read);
+    }
+
+    private int update(String sql, Object... values) {
+        return jdbc.sql(sql).params(values).update();
+    }
+
+    private QueuedNotice queued(ResultSet row, int index) throws SQLException {
+        List<String> groups = List.of(row.getString("to_groups").split(","));
+        NoticeRoute route = NoticeRoute.of(NoticeChannel.valueOf(row.getString("way")), groups);
+        List<String> deferredTo = Objects.requireNonNullElse(row.getString("deferred_to"), "")
+                .lines()
+                .toList();
+        return new QueuedNotice(row.getLong("no"), route, read(row.getString("body")), row.getInt("tries"), deferredTo);
+    }
+
+    private Notice read(String body) {
+        return Json.read("a notice", body, Notice.class);
+    }
+}

@@ -1,0 +1,34 @@
+package io.quiesce.automation.notifications;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/** Decides when people are told again. */
+final class Reminders {
+
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
+
+    /** The number of notices about a matter that go out before the deputies are included. */
+    private static final int WITHOUT_DEPUTY = 2;
+
+    private Reminders() {}
+
+    /**
+     * Returns the time of the next reminder. Each pause doubles the matter's age, but lasts a day at most.
+     *
+     * @param since when the matter arose
+     * @param first the age of the matter at the first reminder
+     */
+    static Instant next(Instant since, Instant now, Duration first) {
+        Duration age = first;
+        while (!since.plus(age).isAfter(now)) {
+            age = age.plus(age.compareTo(MAX_PAUSE) < 0 ? age : MAX_PAUSE);
+        }
+        return since.plus(age);
+    }
+
+    /** Whether the deputies are told, too. */
+    static boolean reachDeputies(int timesToldBefore) {
+        return timesToldBefore >= WITHOUT_DEPUTY;
+    }
+}

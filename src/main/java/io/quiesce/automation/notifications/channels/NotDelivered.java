@@ -1,0 +1,30 @@
+package io.quiesce.automation.notifications.channels;
+
+import java.time.Duration;
+
+/** A notice did not arrive, or may not have. The exception's message says why, but never has a webhook's address. */
+public final class NotDelivered extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private final Duration retryAfter;
+
+    /** Takes no cause, because a library's exception may contain the webhook's address. */
+    NotDelivered(String why) {
+        this(why, Duration.ZERO);
+    }
+
+    NotDelivered(String why, Duration retryAfter) {
+        super(why);
+        this.retryAfter = retryAfter;
+    }
+
+    public String reason() {
+        return String.valueOf(getMessage());
+    }
+
+    /** Returns how long the server asked to be left alone; zero if it did not ask. */
+    public Duration retryAfter() {
+        return retryAfter;
+    }
+}

@@ -1,0 +1,6 @@
+package io.quiesce.automation.notifications.message;
+
+public enum NoticeChannel {
+    MAIL,
+    WEBHOOK
+}

@@ -1,0 +1,76 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.steps.children.SiteCode;
+import io.quiesce.steps.planning.PlanBody;
+import io.quiesce.steps.support.LeaveOutCode;
+import io.quiesce.steps.support.StackSupport;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Says which findings of a shutdown's plan an approval in advance leaves to a person. Thread-safe. */
+@Component
+final class Acceptance {
+
+    private final Inventory inventory;
+    private final RunbookVersions versions;
+    private final Set<String> dataWarnings;
+
+    Acceptance(Inventory inventory, RunbookVersions versions, List<StackSupport> stacks) {
+        this.inventory = inventory;
+        this.versions = versions;
+        this.dataWarnings = Stream.concat(
+                        Stream.of(LeaveOutCode.APPLICATION),
+                        stacks.stream().flatMap(stack -> stack.dataWarnings().stream()))
+                .map(FindingCode::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The merged plan of a site no longer tells which check warned, so go-on accepts nothing there. */
+    List<Finding> obstacles(Approval approval, String cluster, StoredPlan plan) {
+        Predicate<Finding> isAccepted = inventory
+                .cluster(cluster)
+                .filter(any -> approval.goesOn())
+                .map(known -> acceptedWithGoOn(dataWarnings, dataChecks(known), PlanBody.checks(plan.body())))
+                .orElse(finding -> false);
+        return plan.findings().stream()
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(finding -> !SiteCode.STAYS_ON.id().equals(finding.code()) && !isAccepted.test(finding))
+                .toList();
+    }
+
+    /** @param dataChecks file names of scripts */
+    static Predicate<Finding> acceptedWithGoOn(
+            Set<String> dataWarnings, List<String> dataChecks, List<RecordedCheck> checks) {
+        List<Finding> ofDataChecks = checks.stream()
+                .filter(check ->
+                        Stream.of(check.order().command().split("[\\s/]")).anyMatch(dataChecks::contains))
+                .flatMap(check -> check.findings().stream())
+                .toList();
+        // a plan of an earlier release has no codes, so nobody can tell what its warnings are about
+        return finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT
+                && finding.code() != null
+                && !dataWarnings.contains(finding.code())
+                && ofDataChecks.stream().noneMatch(warning -> warning.covers(finding));
+    }
+
+    private List<String> dataChecks(Cluster cluster) {
+        return versions.forStart(cluster.name(), cluster.stack().shutdownRunbook())
+                .flatMap(runbook ->
+                        runbook.stackFiles().description(cluster.stack().id()))
+                .map(text -> StackFile.read(text).dataChecks())
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,137 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.runbooks.questions.StandingApproval;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if {@link Acceptance} finds no obstacle in it. The approval for a site covers the runs of its clusters in the same way.
+ */
+@Component
+final class ApprovalInAdvance implements StandingApproval {
+
+    /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
+    static final Duration FRESH = Duration.ofMinutes(30);
+
+    sealed interface Verdict {}
+
+    record Covered(Grant grant) implements Verdict {}
+
+    record NotCovered(String why) implements Verdict {}
+
+    private final PowerFailureRuns runs;
+    private final Approvals approvals;
+    private final Leases leases;
+    private final Plans plans;
+    private final OnBehalf onBehalf;
+    private final Clock clock;
+    private final Acceptance acceptance;
+    private final ChildRuns children;
+
+    ApprovalInAdvance(
+            PowerFailureRuns runs,
+            Approvals approvals,
+            Leases leases,
+            Plans plans,
+            OnBehalf onBehalf,
+            Clock clock,
+            Acceptance acceptance,
+            ChildRuns children) {
+        this.runs = runs;
+        this.approvals = approvals;
+        this.leases = leases;
+        this.plans = plans;
+        this.onBehalf = onBehalf;
+        this.clock = clock;
+        this.acceptance = acceptance;
+        this.children = children;
+    }
+
+    @Override
+    public Optional<Grant> covering(String runId) {
+        return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
+    }
+
+    /** Ignores the age of the report: the first tiers of a site may take longer than it stays fresh. */
+    @Override
+    public boolean isOfTwoPeople(String runId, String person) {
+        return runs.lockOutage(runId).stream()
+                .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())
+                .anyMatch(approval -> person.equals(approval.approvedBy()));
+    }
+
+    /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
+    Verdict judge(String runId) {
+        PowerFailureRuns.Outage outage = runs.lockOutage(runId).orElse(null);
+        if (outage == null) {
+            return new NotCovered("No power failure is reported.");
+        }
+        if (outage.reportedAt().plus(FRESH).isBefore(Instant.now(clock)) && !isPlannedLate(runId)) {
+            return new NotCovered("Nobody has reported since %s that the power is away."
+                    .formatted(TimeFormat.text(outage.reportedAt())));
+        }
+        // leave two cases to people: a question that an editor added after the approval, and a changed plan
+        Optional<StoredPlan> plan =
+                plans.of(runId).filter(its -> its.lastAgreed().isEmpty());
+        if (plan.isEmpty()) {
+            return new NotCovered("The plan has changed since it was made.");
+        }
+        Lease lease = leases.ofRun(runId);
+        boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
+        Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
+        for (Approval approval : approvals.of(outage.cluster(), outage.failedAt())) {
+            refusal = onBehalf.lacks(approval)
+                    .or(() -> onBehalf.lacksFor(outage.cluster(), approval))
+                    .or(() -> approval.missing(backendToo, acceptance.obstacles(approval, lease.cluster(), plan.get())))
+                    .or(() -> approvals.stillCounts(approval.no())
+                            ? Optional.empty()
+                            : Optional.of("The approval in advance was withdrawn."));
+            if (refusal.isEmpty()) {
+                return new Covered(new Grant(
+                        String.valueOf(approval.approvedBy()),
+                        comment(approval, plan.get().findings())));
+            }
+        }
+        return new NotCovered(refusal.orElseThrow());
+    }
+
+    /** Its site has begun on a fresh report, and the first tiers may take longer than that stays fresh. */
+    private boolean isPlannedLate(String runId) {
+        return children.of(runId)
+                .map(ChildRun::planned)
+                .filter(PlannedChild.NONE::equals)
+                .isPresent();
+    }
+
+    private static String comment(Approval approval, List<Finding> findings) {
+        List<Finding> accepted = findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .toList();
+        String text = describe(approval);
+        return accepted.isEmpty()
+                ? text
+                : Finding.abridged(text + " · Accepted in both names: " + Finding.sentences(accepted, accepted.size()));
+    }
+
+    private static String describe(Approval approval) {
+        String approvedAt = TimeFormat.text(Objects.requireNonNull(approval.approvedAt()));
+        String until = TimeFormat.text(approval.until());
+        return "Approved in advance by %s and %s on %s, until %s: %s"
+                .formatted(approval.askedBy(), approval.approvedBy(), approvedAt, until, approval.reason());
+    }
+}

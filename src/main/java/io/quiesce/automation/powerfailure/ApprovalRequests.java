@@ -1,0 +1,119 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.notifications.Appeal;
+import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Accepts requests to approve a shutdown in advance, and notifies the approvers. */
+@Component
+public final class ApprovalRequests {
+
+    private static final Logger log = LoggerFactory.getLogger(ApprovalRequests.class);
+
+    private final Approvals approvals;
+    private final Appeal appeal;
+    private final TransactionTemplate transaction;
+    private final AuditLog audit;
+
+    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction, AuditLog audit) {
+        this.approvals = approvals;
+        this.appeal = appeal;
+        this.transaction = transaction;
+        this.audit = audit;
+    }
+
+    /** Whether the approvers have an address for notices. If not, the requester has to tell them. */
+    public boolean areTold() {
+        return appeal.reaches(Approval.APPROVER);
+    }
+
+    /** Stores a request and notifies the approvers. */
+    public void ask(
+            List<String> clusters,
+            boolean backend,
+            IfNotReady ifNotReady,
+            String reason,
+            Instant until,
+            String person) {
+        LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
+        transaction.executeWithoutResult(status -> {
+            long no = approvals.ask(clusters, backend, ifNotReady, reason, until, person);
+            appeal.ask(
+                    subject(no),
+                    Approval.APPROVER,
+                    clusters,
+                    "Approve a shutdown for when the power fails?",
+                    "%s asks for it. It counts until the end of %s. The backend nodes %s. %s Reason: %s"
+                            .formatted(
+                                    person, lastDay, backend ? "go off too" : "stay on", ifNotReady.sentence(), reason),
+                    "in-advance");
+            record(no, person, "Asked for");
+        });
+    }
+
+    /** False if the approval has changed since the person looked at it. */
+    public boolean approve(long no, String person) {
+        return Boolean.TRUE.equals(
+                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person, "Approved")));
+    }
+
+    /** Returns false if the approval was already withdrawn. */
+    public boolean withdraw(long no, String person) {
+        return Boolean.TRUE.equals(
+                transaction.execute(status -> closeIf(approvals.withdraw(no, person), no, person, "Withdrew")));
+    }
+
+    /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
+    @Scheduled(fixedDelay = 60_000)
+    void lapse() {
+        try {
+            for (long no : approvals.lapsed()) {
+                transaction.executeWithoutResult(status -> appeal.close(subject(no), "Its last day is over."));
+            }
+        } catch (RuntimeException e) {
+            // the package work already logs a database outage, once
+            if (DatabaseTrouble.of(e).isEmpty()) {
+                log.warn("looking for requests that have run out failed and is tried again: {}", e.toString());
+            }
+        }
+    }
+
+    private boolean closeIf(boolean isNews, long no, String person, String verb) {
+        if (isNews) {
+            appeal.close(subject(no), "%s %s it.".formatted(person, verb.toLowerCase(Locale.ROOT)));
+            record(no, person, verb);
+        }
+        return isNews;
+    }
+
+    private void record(long no, String person, String verb) {
+        Approval approval = approvals.find(no).orElseThrow();
+        for (String cluster : approval.clusters()) {
+            audit.record(
+                    AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " a shutdown for when the power fails")
+                            .withCluster(cluster)
+                            .withComment(approval.reason())
+                            .with("approval", no)
+                            .with("requestedBy", approval.askedBy())
+                            .with("until", approval.until())
+                            .with("backend", approval.backend())
+                            .with("ifNotReady", approval.ifNotReady().word()));
+        }
+    }
+
+    private static String subject(long no) {
+        return "in-advance-" + no;
+    }
+}

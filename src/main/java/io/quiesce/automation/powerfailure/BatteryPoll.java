@@ -1,0 +1,95 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.database.DatabaseTrouble;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Does what a power failure needs between two reports. Probes may block for seconds, so it has threads of its own. */
+@Component
+final class BatteryPoll implements DisposableBean {
+
+    private static final Logger log = LoggerFactory.getLogger(BatteryPoll.class);
+
+    private final YieldingRuns yielding;
+    private final Preemption preemption;
+    private final PowerReports reports;
+    private final WaitingPlans waiting;
+    private final Outlooks outlooks;
+    private final ApplicationAvailability application;
+    private final boolean schedules;
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("battery"));
+    private final Set<String> busy = ConcurrentHashMap.newKeySet();
+
+    BatteryPoll(
+            YieldingRuns yielding,
+            Preemption preemption,
+            PowerReports reports,
+            WaitingPlans waiting,
+            Outlooks outlooks,
+            ApplicationAvailability application,
+            @Value("${quiesce.schedule.enabled:true}") boolean schedules) {
+        this.yielding = yielding;
+        this.preemption = preemption;
+        this.reports = reports;
+        this.waiting = waiting;
+        this.outlooks = outlooks;
+        this.application = application;
+        this.schedules = schedules;
+    }
+
+    @Scheduled(fixedDelay = 1000)
+    void scheduleShutdowns() {
+        inBackground("looking after a power failure", this::poll);
+    }
+
+    @Scheduled(fixedDelay = 5000)
+    void scheduleOutlooks() {
+        if (schedules) {
+            inBackground("checking the approvals in advance", outlooks::startWhatIsDue);
+        }
+    }
+
+    /** A run is forgotten only after its shutdown has been started, so a crash in between loses nothing. */
+    void poll() {
+        for (YieldingRuns.Yielding each : yielding.all()) {
+            if (preemption.advance(each)) {
+                reports.resume(each);
+                yielding.remove(each.run());
+            }
+        }
+        waiting.renewUnasked();
+    }
+
+    private void inBackground(String what, Runnable work) {
+        // the runbooks are deployed by the time that the application accepts traffic
+        if (application.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC && busy.add(what)) {
+            threads.execute(() -> {
+                try {
+                    work.run();
+                } catch (RuntimeException e) {
+                    if (DatabaseTrouble.of(e).isEmpty()) {
+                        log.warn("{} failed and is tried again: {}", what, e.toString());
+                    }
+                } finally {
+                    busy.remove(what);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void destroy() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,33 @@
+package io.quiesce.automation.powerfailure;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What two people have decided for a plan that has more than notes. */
+public enum IfNotReady {
+    /** A warning or a block waits for a person. */
+    ASK("ask", "If the plan is not clean, it waits for a person."),
+    /** Silent nodes are left out, and warnings are accepted unless they are about clients, guests or unflushed data. */
+    GO_ON("go-on", "If the plan is not clean, it goes on where it can.");
+
+    private final String word;
+    private final String sentence;
+
+    IfNotReady(String word, String sentence) {
+        this.word = word;
+        this.sentence = sentence;
+    }
+
+    public static Optional<IfNotReady> of(String word) {
+        return Stream.of(values()).filter(each -> each.word.equals(word)).findFirst();
+    }
+
+    /** The value in requests and in the database. */
+    public String word() {
+        return word;
+    }
+
+    public String sentence() {
+        return sentence;
+    }
+}

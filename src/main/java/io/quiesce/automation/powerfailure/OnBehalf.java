@@ -1,0 +1,63 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.inventory.ClusterRight;
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.runbooks.questions.Respondent;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.stereotype.Component;
+
+/** Carries out a person's earlier decision under that person's name and current rights. */
+@Component
+final class OnBehalf {
+
+    private static final String OPERATOR = "operator";
+
+    private final IdentityService identity;
+    private final ClusterRules rules;
+
+    OnBehalf(IdentityService identity, ClusterRules rules) {
+        this.identity = identity;
+        this.rules = rules;
+    }
+
+    <T> T of(String person, Supplier<T> act) {
+        return Respondent.named(person, identity).acts(identity, act);
+    }
+
+    /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
+    <T> T ofOperator(String person, Supplier<T> act) {
+        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE)).acts(identity, act);
+    }
+
+    /** Like {@link #ofOperator}, for the start of a shutdown that is approved in advance. */
+    <T> T inAdvance(String person, Supplier<T> act) {
+        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE, Starter.IN_ADVANCE)).acts(identity, act);
+    }
+
+    void ofOperator(String person, Runnable act) {
+        ofOperator(person, () -> {
+            act.run();
+            return person;
+        });
+    }
+
+    /** Returns a refusal if the person who approved in advance may no longer answer for the cluster or site. */
+    Optional<String> lacksFor(String cluster, Approval approval) {
+        String person = String.valueOf(approval.approvedBy());
+        return rules.of(cluster)
+                .refusal(ClusterRight.ANSWER, Respondent.named(person, identity).groups())
+                .map(why -> "%s %s, who approved it in advance, is not one.".formatted(why, person));
+    }
+
+    /** Returns a refusal if the person who approved in advance is no longer an approver; otherwise empty. */
+    Optional<String> lacks(Approval approval) {
+        String person = String.valueOf(approval.approvedBy());
+        return Respondent.named(person, identity).groups().contains(Approval.APPROVER)
+                ? Optional.empty()
+                : Optional.of("%s, who approved it in advance, is no approver any more.".formatted(person));
+    }
+}

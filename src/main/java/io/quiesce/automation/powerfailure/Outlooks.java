@@ -1,0 +1,174 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.notifications.Alarm;
+import io.quiesce.automation.powerfailure.Outlook.Course;
+import io.quiesce.automation.powerfailure.Outlook.Fate;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.support.Sighting;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Checks what each approval in advance would do now, and tells people when more clusters would wait for them. */
+@Component
+public final class Outlooks implements ReadOnlyRunOver {
+
+    private static final Duration EVERY = Duration.ofHours(1);
+    private static final String REASON = "What would a power failure do now?";
+
+    private final OutlookRows rows;
+    private final Approvals approvals;
+    private final ShutdownRuns shutdowns;
+    private final Fates fates;
+    private final NodeProbes probes;
+    private final Leases leases;
+    private final ReadOnlyStarts starts;
+    private final Alarm alarm;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    Outlooks(
+            OutlookRows rows,
+            Approvals approvals,
+            ShutdownRuns shutdowns,
+            Fates fates,
+            NodeProbes probes,
+            Leases leases,
+            ReadOnlyStarts starts,
+            Alarm alarm,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.rows = rows;
+        this.approvals = approvals;
+        this.shutdowns = shutdowns;
+        this.fates = fates;
+        this.probes = probes;
+        this.leases = leases;
+        this.starts = starts;
+        this.alarm = alarm;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /** Returns empty unless the cluster or site is approved in advance, and has been checked. */
+    public Optional<Outlook> of(String name) {
+        return rows.of(name).map(OutlookRows.Row::outlook);
+    }
+
+    /** Starts the first check that is due. One at a time is enough, and leaves the worker threads to other runs. */
+    void startWhatIsDue() {
+        Map<String, Approval> approved = new TreeMap<>();
+        approvals.open().stream()
+                .filter(approval -> approval.approvedBy() != null)
+                .forEach(approval -> approval.clusters()
+                        .forEach(name -> approved.merge(name, approval, (one, other) -> shutdowns
+                                .approval(name)
+                                .orElse(other))));
+        Map<String, OutlookRows.Row> known =
+                rows.all().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
+        known.keySet().stream().filter(name -> !approved.containsKey(name)).forEach(this::forget);
+        if (known.values().stream().anyMatch(row -> leases.runExists(row.run()))) {
+            return;
+        }
+        approved.entrySet().stream()
+                .filter(each -> isDue(known.get(each.getKey()), each.getValue()) && !isInMaintenance(each.getKey()))
+                .findFirst()
+                .filter(each ->
+                        rows.claim(each.getKey(), each.getValue().no(), Optional.ofNullable(known.get(each.getKey()))))
+                .ifPresent(each -> check(each.getKey()));
+    }
+
+    private boolean isDue(OutlookRows.@Nullable Row row, Approval approval) {
+        return row == null
+                || row.approval() != approval.no()
+                || !clock.instant().isBefore(row.startedAt().plus(EVERY));
+    }
+
+    private boolean isInMaintenance(String name) {
+        return leases.of(name).isPresent()
+                || shutdowns.clustersOf(name).stream()
+                        .anyMatch(cluster -> leases.of(cluster.name()).isPresent());
+    }
+
+    private void forget(String name) {
+        transaction.executeWithoutResult(status -> {
+            if (rows.remove(name)) {
+                inform(name, "It is not approved in advance any more.");
+            }
+        });
+    }
+
+    private void check(String name) {
+        if (!shutdowns.clusters().contains(name) || shutdowns.approval(name).isEmpty()) {
+            keep(name, List.of(new Fate(name, Course.waits, "Its approval in advance does not count any more.")));
+        } else if (probes.all(name, Sighting::isProvedOff, Optional.empty(), Starter.QUIESCE)) {
+            keep(name, List.of(new Fate(name, Course.off, "")));
+        } else {
+            plan(name);
+        }
+    }
+
+    private void plan(String name) {
+        try {
+            transaction.executeWithoutResult(status -> rows.started(
+                    name,
+                    starts.planOnly(shutdowns.runbookOf(name), shutdowns.variables(name, REASON), Starter.QUIESCE)));
+        } catch (RuntimeException problem) {
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+            keep(
+                    name,
+                    List.of(new Fate(name, Course.waits, "The shutdown cannot be started. " + refusal.getMessage())));
+        }
+    }
+
+    /** Any other plan-only run, such as that of a schedule, may have found news, so the next check follows it. */
+    @Override
+    public void over(ReadOnlyRun run) {
+        String name = run.lease().cluster();
+        Optional<OutlookRows.Row> row = rows.of(name).filter(any -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY);
+        if (row.isEmpty()) {
+            return;
+        }
+        if (row.get().run().equals(run.id()) && run.answer() != null && !isInMaintenance(name)) {
+            keep(name, fates.of(run, approvals.find(row.get().approval()).orElseThrow()));
+        } else if (run.answer() != null
+                && (row.get().run().equals(run.id()) || !run.lease().person().equals(Starter.QUIESCE))) {
+            rows.outdate(name);
+        }
+    }
+
+    private void keep(String name, List<Fate> found) {
+        Outlook now = new Outlook(clock.instant(), found);
+        transaction.executeWithoutResult(status -> {
+            List<Fate> worse =
+                    now.worseThan(rows.of(name).map(OutlookRows.Row::fates).orElse(List.of()));
+            rows.keep(name, now);
+            if (!worse.isEmpty()) {
+                inform(name, worse.stream().map(Fate::sentence).collect(Collectors.joining(" ")));
+            }
+        });
+    }
+
+    private void inform(String name, String detail) {
+        alarm.inform(
+                UUID.randomUUID().toString(),
+                "",
+                name,
+                "If the power failed now, the shutdown would wait for a person",
+                Finding.abridged(detail));
+    }
+}

@@ -1,0 +1,40 @@
+package io.quiesce.automation.powerfailure;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest power failure of a cluster. Pure.
+ *
+ * @param failedAt when it was first reported
+ * @param reportedAt when it was last reported
+ * @param refusedAt when the last report was refused for some cluster; null if it was not
+ * @param backAt when the power came back; null until that is reported
+ */
+record PowerFailure(Instant failedAt, Instant reportedAt, @Nullable Instant refusedAt, @Nullable Instant backAt) {
+
+    /** A failure counts as over this long after its last report, because no backup battery lasts longer. */
+    static final Duration MAX_SILENCE = Duration.ofHours(6);
+
+    /** The script of earlier releases sleeps this long after a refusal, and then repeats its whole report. */
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(15);
+
+    private static final Duration RETRY_TOLERANCE = Duration.ofSeconds(5);
+
+    /** Whether a report at this time belongs to this failure, and not to a new one. */
+    boolean isOngoing(Instant now) {
+        return backAt == null && now.isBefore(reportedAt.plus(MAX_SILENCE));
+    }
+
+    /**
+     * Whether the script of earlier releases is due to repeat its refused report now. Its requests look alike, and its
+     * loop may survive the return of the power, so only the timing identifies a retry. The window is narrow, because
+     * ignoring a real failure costs more than a needless shutdown.
+     */
+    boolean expectsRetry(Instant now) {
+        return refusedAt != null
+                && !now.isBefore(refusedAt.plus(RETRY_PAUSE))
+                && now.isBefore(refusedAt.plus(RETRY_PAUSE).plus(RETRY_TOLERANCE));
+    }
+}

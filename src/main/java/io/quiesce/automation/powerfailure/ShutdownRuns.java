@@ -1,0 +1,199 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Finds the running shutdown of a cluster, or starts one for a power failure. */
+@Component
+final class ShutdownRuns {
+
+    /** A short drain limit, so that people learn early why a shutdown is slow. Reaching the limit forces nothing. */
+    private static final String ASK_AFTER = "PT5M";
+
+    private final Inventory inventory;
+    private final Originals runbooks;
+    private final FurtherFields further;
+    private final Approvals approvals;
+    private final Leases leases;
+    private final Decisions decisions;
+    private final RunbookVersions versions;
+    private final Plans plans;
+    private final SeriesStore series;
+    private final PowerFailureRuns failures;
+    private final OnBehalf onBehalf;
+
+    ShutdownRuns(
+            Inventory inventory,
+            Originals runbooks,
+            FurtherFields further,
+            Approvals approvals,
+            Leases leases,
+            Decisions decisions,
+            RunbookVersions versions,
+            Plans plans,
+            SeriesStore series,
+            PowerFailureRuns failures,
+            OnBehalf onBehalf) {
+        this.inventory = inventory;
+        this.runbooks = runbooks;
+        this.further = further;
+        this.approvals = approvals;
+        this.leases = leases;
+        this.decisions = decisions;
+        this.versions = versions;
+        this.plans = plans;
+        this.series = series;
+        this.failures = failures;
+        this.onBehalf = onBehalf;
+    }
+
+    /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
+    List<String> clusters() {
+        Map<Version, Boolean> unattended = new HashMap<>();
+        return inventory.clustersAndSites().stream()
+                .filter(cluster -> unattended.computeIfAbsent(
+                        new Version(runbook(cluster), versions.releasedFor(cluster.name(), runbook(cluster))),
+                        this::needsNobody))
+                .map(Cluster::name)
+                .toList();
+    }
+
+    private record Version(String runbook, Optional<String> id) {}
+
+    private boolean needsNobody(Version version) {
+        return (runbooks.starts().containsKey(version.runbook()) || further.hasPlan(version.runbook(), version.id()))
+                && further.of(version.runbook(), version.id()).isEmpty();
+    }
+
+    private static String runbook(Cluster cluster) {
+        return cluster.stack().shutdownRunbook();
+    }
+
+    Optional<String> running(String cluster) {
+        Optional<String> shutdown = inventory.clusterOrSite(cluster).map(ShutdownRuns::runbook);
+        return leases.of(cluster)
+                .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
+                .map(Lease::runId)
+                .filter(leases::runExists);
+    }
+
+    boolean isSite(String name) {
+        return inventory.site(name).isPresent();
+    }
+
+    /** Returns the cluster of this name, or those clusters of this site that have a shutdown. */
+    List<Cluster> clustersOf(String name) {
+        return inventory.site(name).map(Site::clusters).orElse(List.of(name)).stream()
+                .flatMap(each -> inventory.cluster(each).stream())
+                .filter(cluster ->
+                        versions.forStart(cluster.name(), runbook(cluster)).isPresent())
+                .toList();
+    }
+
+    /** Returns the runs that hold a lock which the shutdown needs, other than shutdowns that are approved. */
+    List<String> locksInTheWay(String name) {
+        return Stream.concat(Stream.of(name), clustersOf(name).stream().map(Cluster::name))
+                .flatMap(each -> leases.of(each).stream())
+                .flatMap(held -> leases.ofRunIfAny(held.runId()).stream())
+                .filter(holder -> !isUnderWay(holder))
+                .map(Lease::runId)
+                .distinct()
+                .toList();
+    }
+
+    /** A user's copy of a shutdown has an id that begins like the original's. */
+    private boolean isUnderWay(Lease holder) {
+        return inventory
+                        .clusterOrSite(holder.cluster())
+                        .filter(its -> holder.runbook().startsWith(runbook(its)))
+                        .isPresent()
+                && leases.runExists(holder.runId())
+                && isApproved(holder.runId())
+                && !isAborted(holder.runId());
+    }
+
+    boolean isApproved(String run) {
+        return plans.of(run).map(StoredPlan::approvedBy).isPresent();
+    }
+
+    /** Returns the shutdown of a site that will take this cluster down: one that is approved, or that a failure drives. */
+    Optional<String> ofSite(String cluster) {
+        return inventory.sites().stream()
+                .filter(site -> site.clusters().contains(cluster))
+                .flatMap(site -> running(site.name()).stream())
+                .filter(run -> isApproved(run) || failures.outage(run).isPresent())
+                .filter(run -> leases.ofRunIfAny(run)
+                        .filter(site -> !LeaveOut.of(site).has(cluster))
+                        .isPresent())
+                .filter(run -> !isAborted(run) && !skips(run, cluster))
+                .findFirst();
+    }
+
+    /** Returns the approval in advance that would count for a failure now. One with go-on comes first. */
+    Optional<Approval> approval(String name) {
+        return approvals.of(name).stream()
+                .filter(each -> onBehalf.lacks(each)
+                        .or(() -> onBehalf.lacksFor(name, each))
+                        .isEmpty())
+                .max(Comparator.comparing(Approval::goesOn));
+    }
+
+    private boolean skips(String run, String cluster) {
+        return series.of(run).stream()
+                .flatMap(its -> its.turns(TurnState.SKIPPED).stream())
+                .anyMatch(turn -> turn.name().equals(cluster));
+    }
+
+    boolean isAborted(String run) {
+        return decisions.latest(run, decision -> decision.is("abort")).isPresent();
+    }
+
+    /** Whether a shutdown that started now would power the backend nodes off too. */
+    boolean includesBackend(String cluster) {
+        return approvals.of(cluster).stream().anyMatch(Approval::backend);
+    }
+
+    /** Returns the id of the new run. */
+    String start(String cluster, String person) {
+        Map<String, Object> variables = variables(cluster, "The power fails, as %s reported.".formatted(person));
+        Supplier<String> start = () -> versions.start(runbookOf(cluster), variables);
+        return approval(cluster).isPresent() ? onBehalf.inAdvance(person, start) : onBehalf.ofOperator(person, start);
+    }
+
+    String runbookOf(String cluster) {
+        return runbook(inventory.require(cluster));
+    }
+
+    Map<String, Object> variables(String cluster, String reason) {
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("cluster", cluster, "reason", reason, "drainLimit", ASK_AFTER));
+        // one approval can name clusters of several stacks, and only some have backend nodes
+        if (includesBackend(cluster)
+                && runbooks.startOf(runbookOf(cluster))
+                        .filter(start -> start.takes("powerOffBackend"))
+                        .isPresent()) {
+            variables.put("powerOffBackend", true);
+        }
+        return variables;
+    }
+}

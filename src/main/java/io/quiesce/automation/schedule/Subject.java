@@ -1,0 +1,27 @@
+package io.quiesce.automation.schedule;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Schedule.PlanOnly;
+import io.quiesce.run.lease.ReadOnlyRun;
+import java.util.List;
+
+/**
+ * What an entry of a schedule is about. At most one scheduled run is active for it.
+ *
+ * @param node empty for the whole cluster
+ */
+record Subject(String cluster, String runbook, String node) {
+
+    static Subject of(ReadOnlyRun run) {
+        return new Subject(run.lease().cluster(), run.lease().runbook(), run.node());
+    }
+
+    static Subject of(Cluster cluster, PlanOnly entry) {
+        return new Subject(cluster.name(), entry.runbook(), entry.node());
+    }
+
+    /** The values for {@code cluster = ? and runbook = ? and node = ?}. */
+    List<String> key() {
+        return List.of(cluster, runbook, node);
+    }
+}

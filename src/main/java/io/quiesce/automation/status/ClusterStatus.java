@@ -1,0 +1,127 @@
+package io.quiesce.automation.status;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.ClusterState;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The known state of each cluster, and the way to ask for a new one. Reading it contacts no host. Thread-safe. */
+@Component
+public final class ClusterStatus {
+
+    private final JdbcClient jdbc;
+
+    ClusterStatus(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Returns the newest state; empty if the cluster was never checked. A run may have changed the cluster since. */
+    public Optional<ClusterState> latest(String cluster) {
+        return jdbc.sql(
+                        "select body from cluster_state where cluster = ? order by checked_at desc fetch first 1 rows only")
+                .param(cluster)
+                .query(String.class)
+                .optional()
+                .map(ClusterStatus::read);
+    }
+
+    /** Returns the newest state of each cluster that has one, by name. */
+    public Map<String, ClusterState> all() {
+        Map<String, ClusterState> states = new TreeMap<>();
+        jdbc.sql("select body from cluster_state order by checked_at").query(String.class).list().stream()
+                .map(ClusterStatus::read)
+                .forEach(state -> states.put(state.cluster(), state));
+        return states;
+    }
+
+    /** Returns the state that was taken right after a run that held the cluster lock. It never changes. */
+    public Optional<ClusterState> after(String runId) {
+        return jdbc.sql("select body from state_after where root_id = ? and body is not null")
+                .param(runId)
+                .query(String.class)
+                .optional()
+                .map(ClusterStatus::read);
+    }
+
+    /** Returns {@link #after} for each of these runs that has a state, by run id. */
+    public Map<String, ClusterState> afterEach(List<String> runIds) {
+        Map<String, ClusterState> states = new TreeMap<>();
+        if (!runIds.isEmpty()) {
+            jdbc.sql("select root_id, body from state_after where root_id in (:ids) and body is not null")
+                    .param("ids", runIds)
+                    .query(row -> {
+                        states.put(row.getString(1), read(row.getString(2)));
+                    });
+        }
+        return states;
+    }
+
+    /** Whether {@link #after} is still to come. */
+    public boolean isAwaitedAfter(String runId) {
+        String sql = "select count(*) from state_after where root_id = ? and body is null";
+        return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
+    }
+
+    /** Returns the clusters whose status run is in progress or about to start. */
+    public Set<String> beingChecked() {
+        String sql = "select cluster from read_only_run where kind = 'STATUS' and ended_at is null"
+                + " union select cluster from status_request" + " union select cluster from state_after where "
+                + StatusQueue.DUE_AFTER_RUN;
+        return Set.copyOf(jdbc.sql(sql).query((row, index) -> row.getString(1)).list());
+    }
+
+    public boolean isBeingChecked(String cluster) {
+        return beingChecked().contains(cluster);
+    }
+
+    /**
+     * Asks for a status run that begins after this call. Requests share a run while it has not begun. Call this for a
+     * cluster of the inventory. On PostgreSQL, a request at the same instant makes the caller's transaction fail.
+     *
+     * @param person a login, or a name of {@link io.quiesce.core.basics.Starter}
+     */
+    public void request(String cluster, String person) {
+        String waits = "select count(*) from status_request where cluster = ?";
+        if (jdbc.sql(waits).param(cluster).query(Long.class).single() > 0) {
+            return;
+        }
+        try {
+            jdbc.sql("insert into status_request (cluster, person) values (?, ?)")
+                    .params(cluster, person)
+                    .update();
+        } catch (DuplicateKeyException waiting) {
+            // the request that waits will answer this one too
+        }
+    }
+
+    /** Stores a state, also for the runs that wait for it. It becomes the latest unless a later status run has ended. */
+    void keep(ClusterState found) {
+        ClusterState state = latest(found.cluster())
+                .filter(previous -> !previous.checkedAt().isAfter(found.checkedAt()))
+                .map(found::following)
+                .orElse(found);
+        String body = Json.write(state);
+        OffsetDateTime at = state.checkedAt().atOffset(ZoneOffset.UTC);
+        jdbc.sql("delete from cluster_state where cluster = ? and checked_at <= ?")
+                .params(state.cluster(), at)
+                .update();
+        jdbc.sql("insert into cluster_state (status_run, cluster, checked_at, body) values (?, ?, ?, ?)")
+                .params(state.runId(), state.cluster(), at, body)
+                .update();
+        jdbc.sql("update state_after set body = ? where status_run = ?")
+                .params(body, state.runId())
+                .update();
+    }
+
+    private static ClusterState read(String body) {
+        return Json.read("the state of a cluster", body, ClusterState.class);
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.automation.status;
+
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Stack;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.LockTaken;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Notes that a run which takes the lock needs a state after it, and turns each ended status run into a state. */
+@Component
+final class StateRecorder implements LockTaken, ReadOnlyRunOver {
+
+    private final StatusQueue queue;
+    private final ClusterStatus status;
+    private final CheckResults results;
+    private final ReadOnlyStarts starts;
+    private final Inventory inventory;
+    private final StatusSettings settings;
+
+    StateRecorder(
+            StatusQueue queue,
+            ClusterStatus status,
+            CheckResults results,
+            ReadOnlyStarts starts,
+            Inventory inventory,
+            StatusSettings settings) {
+        this.queue = queue;
+        this.status = status;
+        this.results = results;
+        this.starts = starts;
+        this.inventory = inventory;
+        this.settings = settings;
+    }
+
+    @Override
+    public void taken(Lease lease) {
+        if (settings.afterRuns()) {
+            queue.await(new StatusQueue.AfterRun(lease.cluster(), lease.runId()));
+        }
+    }
+
+    @Override
+    public void over(ReadOnlyRun run) {
+        if (run.kind() != ReadOnlyRun.Kind.STATUS) {
+            return;
+        }
+        String cluster = run.lease().cluster();
+        List<CheckResult> checks = StatusResults.ofRun(cluster, results.of(run.id()), run.why());
+        if (run.lease().runbook().equals(Stack.GENERIC_STATUS)) {
+            String own = inventory
+                    .cluster(cluster)
+                    .map(its -> its.stack().statusRunbook())
+                    .orElse("for its stack");
+            checks = StatusResults.ofGenericRun(cluster, checks, own);
+        }
+        checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
+        status.keep(new ClusterState(cluster, run.id(), run.lease().takenAt(), checks));
+    }
+}

@@ -1,5 +1,0 @@
-/** The command {@code verify}, which checks an audit export without a server. */
-@NullMarked
-package io.quiesce.cli.verify;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,3 @@
+package io.quiesce.core.api;
+
+public record AbortRequest(String reason) {}

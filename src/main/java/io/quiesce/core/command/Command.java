@@ -1,0 +1,175 @@
+package io.quiesce.core.command;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * One command line for a node.
+ *
+ * <p>The line is a script for {@code /bin/sh}. Build it with {@link CommandLine}, which quotes the arguments. It runs
+ * without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes to the node's power
+ * control instead of a shell.
+ *
+ * @param id names the command on its node and in the transcript: letters, digits, {@code .}, {@code _} and {@code -}.
+ *     Stays the same when a step is repeated after a crash, so that an act starts once. Differs per round of a loop
+ * @param line the script for the shell, or the request to the power control
+ * @param input the text for standard input; empty for none
+ * @param deadline how long the command may take after it is sent. A read is then killed with all its processes. An act
+ *     keeps running, and the caller collects its result by running the same command again. A power request may still
+ *     take effect after the deadline
+ * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
+ * @param script the script that the first word of the line names; the runner brings it to the node
+ * @param byUser whether the line comes from a diagram or the inventory. Only such a line gets the secrets that it names
+ */
+@Sends(value = "test -d", source = "POSIX")
+public record Command(
+        String id,
+        String line,
+        String input,
+        Kind kind,
+        Duration deadline,
+        boolean hostLocale,
+        Optional<ScriptCall> script,
+        boolean byUser,
+        CommandSecrets secrets,
+        Purpose purpose) {
+
+    /** Where a node keeps the directory of each act, relative to the home of the login user. */
+    public static final String JOB_FOLDER = ".quiesce/";
+
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
+
+    /**
+     * What an act is for, as the audit log words it.
+     *
+     * @param text such as "Stop the virtual machine web01"; empty if it is not stated
+     * @param isPoll whether a wait repeats the act to read a state. It writes only Quiesce's own snapshots or files
+     */
+    public record Purpose(String text, boolean isPoll) {
+        static final Purpose UNSTATED = new Purpose("", false);
+    }
+
+    /** How a command is run on its node. */
+    public enum Kind {
+        /** A read: attached to the connection, killed at its deadline, repeated freely. */
+        READ,
+        /** An act: detached from the connection and started exactly once per id, even if the connection breaks. */
+        ACT,
+        /**
+         * An act that takes the node down, such as a shutdown. It starts once like any act, but the call returns within
+         * seconds. {@code Exited(0)} means that the act started; another code means that it failed right away. The act
+         * removes its own files from the node once it has exited with 0.
+         */
+        LAST_ACT,
+        /**
+         * An act that may take hours. It starts once like any act, but the call returns at once. {@code Exited(0)}
+         * means that the act is running or has succeeded. If it fails later, the next call returns its exit code.
+         */
+        LONG_ACT,
+        /**
+         * A request to the node's power control. The line is one that {@code io.quiesce.remote.power} knows, such as {@code
+         * power on}. Each call sends the request at most once, regardless of its id. Requesting the current state
+         * changes nothing. Nothing is stored on the node.
+         */
+        POWER;
+
+        /** Whether the command starts once per id, and its node keeps the result until it is forgotten. */
+        public boolean isAct() {
+            return this == ACT || this == LAST_ACT || this == LONG_ACT;
+        }
+    }
+
+    public Command {
+        if (!ID.matcher(id).matches()) {
+            throw new IllegalArgumentException("command id is '%s', expected %s".formatted(id, ID.pattern()));
+        }
+        if (line.isBlank()) {
+            throw new IllegalArgumentException("command " + id + " has an empty line");
+        }
+        if (deadline.isNegative() || deadline.isZero()) {
+            throw new IllegalArgumentException(
+                    "command %s has the deadline %s, expected more than zero".formatted(id, deadline));
+        }
+        if (script.isPresent() && !input.isEmpty()) {
+            throw new IllegalArgumentException("command " + id + " has a script, which takes no input");
+        }
+    }
+
+    /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
+    public Command(String id, String line, String input, Kind kind, Duration deadline) {
+        this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE, Purpose.UNSTATED);
+    }
+
+    public static Command read(String id, String line, Duration deadline) {
+        return new Command(id, line, "", Kind.READ, deadline);
+    }
+
+    public static Command act(String id, String line, Duration deadline) {
+        return new Command(id, line, "", Kind.ACT, deadline);
+    }
+
+    public static Command lastAct(String id, String line, Duration deadline) {
+        return new Command(id, line, "", Kind.LAST_ACT, deadline);
+    }
+
+    public static Command longAct(String id, String line, Duration deadline) {
+        return new Command(id, line, "", Kind.LONG_ACT, deadline);
+    }
+
+    public static Command power(String id, String line, Duration deadline) {
+        return new Command(id, line, "", Kind.POWER, deadline);
+    }
+
+    /** The same command, given this text on standard input. */
+    public Command withInput(String text) {
+        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+    }
+
+    /** The same command under another id. */
+    public Command withId(String otherId) {
+        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+    }
+
+    /** The same command, with the script that its first word names. */
+    public Command withScript(ScriptCall call) {
+        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets, purpose);
+    }
+
+    /** Like {@link #fromUser}, and in the node's own locale: for a line whose output is not parsed. */
+    public Command inHostLocale() {
+        return new Command(id, line, input, kind, deadline, true, script, true, secrets, purpose);
+    }
+
+    /** The same command, as a line that a user wrote. */
+    public Command fromUser() {
+        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets, purpose);
+    }
+
+    /** The same command, with the words by which people know the change. */
+    public Command describedAs(String text) {
+        return new Command(
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false));
+    }
+
+    /** Like {@link #describedAs}, for an act that is a {@linkplain Purpose#isPoll poll}. The text follows "Began to poll". */
+    public Command describedAsPoll(String text) {
+        return new Command(
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true));
+    }
+
+    public Command withSecrets(CommandSecrets given) {
+        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given, purpose);
+    }
+
+    /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */
+    public Command arrivalProbe() {
+        return read("arrived", CommandLine.of("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
+    }
+
+    /** Without the input, which may be a secret. */
+    @Override
+    public String toString() {
+        return "Command[id=%s, line=%s, kind=%s, deadline=%s]".formatted(id, line, kind, deadline);
+    }
+}

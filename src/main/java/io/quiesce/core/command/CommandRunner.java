@@ -1,0 +1,47 @@
+package io.quiesce.core.command;
+
+/**
+ * Runs command lines on nodes. Thread-safe. {@link #run} blocks until the command finishes, its deadline passes or the
+ * connection breaks. Failures of a node or the network are returned as results, never thrown.
+ *
+ * <p>A step gets its runner from its context:
+ *
+ * <pre>{@code
+ * Command command = Command.read("kernel", CommandLine.of("uname", "-r"), Duration.ofSeconds(10));
+ * CommandResult result = context.runner().run(new Target("lab", "node1"), command);
+ * String message = result instanceof CommandResult.Exited exited && exited.ok()
+ *         ? "kernel " + exited.out().text().strip()
+ *         : "kernel unknown: " + Reading.endingText(result);
+ * }</pre>
+ *
+ * <p>An interrupt of the calling thread ends the wait: a read is killed on its node, and an act keeps running. If the
+ * node does not answer promptly, the kill continues in the background. The interrupt flag is restored.
+ */
+public interface CommandRunner {
+
+    /**
+     * Runs a command on a node. An act whose id ran before does not start again until {@link #forget} is called. The
+     * call returns or awaits that act's result instead. Nothing is sent to a node that is not in the inventory.
+     */
+    CommandResult run(Target target, Command command);
+
+    /**
+     * Allows the removal of an act's files from its node, once the caller has stored the outcome. The call is cheap and
+     * does not contact the node. The files are removed with a later act, by {@link #stop}, or in the background.
+     * Afterwards the same id starts a new act, so this also frees the id of an act that was lost with its node.
+     */
+    void forget(Target target, String id);
+
+    /**
+     * Ends the commands whose id begins with {@code idPrefix} and that are still running, first with TERM and then with
+     * KILL. This includes their processes that left the process group or session, unless {@link
+     * CommandLine#leavingDaemon} started them. What a finished command left running, such as a daemon, is spared. A
+     * process that has both cleared its environment and outlived its parent cannot be found. If no process remains, the
+     * files of all these commands are removed from the node.
+     *
+     * @return {@code Exited(0)} with the number of remaining processes as the last line of output, or the reason why
+     *     the node could not be asked
+     * @throws IllegalArgumentException if no id can begin with the prefix, or if it is empty; empty never means "all"
+     */
+    CommandResult stop(Target target, String idPrefix);
+}

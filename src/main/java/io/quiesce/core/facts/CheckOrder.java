@@ -1,0 +1,31 @@
+package io.quiesce.core.facts;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A check as an editor drew it. Stored with its results, so that an old plan can repeat it.
+ *
+ * @param nodes the node selector
+ * @param asksEvery whether each node gives a result of its own; otherwise the first that answers speaks for the cluster
+ * @param command the line with its placeholders; empty if there is nothing to repeat, as for a Java step
+ * @param worst the most severe effect that a result can have
+ */
+public record CheckOrder(
+        String nodes, boolean asksEvery, String command, Duration within, boolean unknownWarns, FindingSeverity worst) {
+
+    public static final CheckOrder WITHOUT_COMMAND =
+            new CheckOrder("", false, "", Duration.ZERO, false, FindingSeverity.BLOCKS);
+
+    /** Returns the effect of a status on the run; empty for OK. */
+    public Optional<FindingSeverity> severityOf(CheckStatus status) {
+        if (status == CheckStatus.OK) {
+            return Optional.empty();
+        }
+        boolean warns = status == CheckStatus.WARNING || (status == CheckStatus.UNKNOWN && unknownWarns);
+        FindingSeverity own = warns ? FindingSeverity.NEEDS_CONSENT : FindingSeverity.BLOCKS;
+        return Optional.of(Collections.max(List.of(own, worst)));
+    }
+}

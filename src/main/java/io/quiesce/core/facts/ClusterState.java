@@ -1,0 +1,107 @@
+package io.quiesce.core.facts;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a cluster: the results of one run of its stack's status runbook.
+ *
+ * @param runId that run; it may have been pruned since, or have failed to start
+ * @param checkedAt when that run began
+ * @param checks in the order in which they ran
+ * @param firstSeen when earlier states first showed a problem of this one; read it with {@link #since}
+ * @param lastAnswerAt when the state was last anything but unknown; null if it never was
+ */
+public record ClusterState(
+        String cluster,
+        String runId,
+        Instant checkedAt,
+        List<CheckResult> checks,
+        Map<String, Instant> firstSeen,
+        @Nullable Instant lastAnswerAt) {
+
+    /** Whether a cluster does its job. */
+    public enum Service {
+        SERVES_DATA,
+        DEGRADED,
+        UNKNOWN,
+        SERVES_NO_DATA;
+
+        /** The value in the API and in metrics, such as {@code serves-no-data}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public ClusterState {
+        checks = List.copyOf(checks);
+        firstSeen = Map.copyOf(firstSeen);
+    }
+
+    /** A state without a past. */
+    public ClusterState(String cluster, String runId, Instant checkedAt, List<CheckResult> checks) {
+        this(cluster, runId, checkedAt, checks, Map.of(), serviceOf(checks) == Service.UNKNOWN ? null : checkedAt);
+    }
+
+    /** Returns this state with what the one before it knew: the age of each problem, and the last answer. */
+    public ClusterState following(ClusterState previous) {
+        Map<String, Instant> before = new HashMap<>();
+        previous.problems().forEach(problem -> before.put(key(problem), previous.since(problem)));
+        before.keySet().retainAll(problems().stream().map(ClusterState::key).toList());
+        return new ClusterState(
+                cluster, runId, checkedAt, checks, before, lastAnswerAt == null ? previous.lastAnswerAt : lastAnswerAt);
+    }
+
+    /** Returns the time of the first of the states that have shown this problem without a break. */
+    public Instant since(CheckResult problem) {
+        return firstSeen.getOrDefault(key(problem), checkedAt);
+    }
+
+    /** A problem stays the same while its check, its status and its nodes do. The sentence may hold changing numbers. */
+    private static String key(CheckResult problem) {
+        List<String> nodes =
+                problem.nodes().stream().map(CheckResult.Item::name).sorted().toList();
+        return List.of(problem.name(), problem.subject(), problem.status(), nodes)
+                .toString();
+    }
+
+    /** The worst result decides. Without any result the state is unknown. */
+    public Service service() {
+        return serviceOf(checks);
+    }
+
+    private static Service serviceOf(List<CheckResult> checks) {
+        return switch (checks.stream()
+                .map(CheckResult::status)
+                .max(Comparator.naturalOrder())
+                .orElse(CheckStatus.UNKNOWN)) {
+            case OK -> Service.SERVES_DATA;
+            case WARNING -> Service.DEGRADED;
+            case UNKNOWN -> Service.UNKNOWN;
+            case CRITICAL -> Service.SERVES_NO_DATA;
+        };
+    }
+
+    /** Returns the results that are not OK, the worst first. */
+    public List<CheckResult> problems() {
+        return checks.stream()
+                .filter(check -> check.status() != CheckStatus.OK)
+                .sorted(Comparator.comparing(CheckResult::status).reversed())
+                .toList();
+    }
+
+    /** Returns the remedy of the worst result that names one. */
+    public Optional<Remedy> remedy() {
+        return problems().stream()
+                .map(CheckResult::remedy)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+}

@@ -1,0 +1,40 @@
+package io.quiesce.core.facts;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Work that a run still owes at its end: an unfulfilled promise of its plan, or a change that it did not undo.
+ *
+ * @param number how many objects are affected
+ * @param things the names of some or all of these objects
+ */
+public record Debt(DebtKind kind, int number, List<String> things) {
+
+    public Debt {
+        things = List.copyOf(things);
+        if (number < 1 || things.size() > number) {
+            throw new IllegalArgumentException("%s of %d things that names %d".formatted(kind, number, things.size()));
+        }
+    }
+
+    /** Returns a debt that names all these objects; empty if there are none. */
+    public static Optional<Debt> of(DebtKind kind, Collection<String> things) {
+        return things.isEmpty() ? Optional.empty() : Optional.of(new Debt(kind, things.size(), List.copyOf(things)));
+    }
+
+    /** Adds a debt of the same kind. */
+    public Debt plus(Debt other) {
+        return new Debt(
+                kind,
+                number + other.number,
+                Stream.concat(things.stream(), other.things.stream()).toList());
+    }
+
+    /** Such as {@code 3 volumes were not flushed}. */
+    public String phrase() {
+        return kind.phrase(number);
+    }
+}

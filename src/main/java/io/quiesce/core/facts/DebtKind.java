@@ -1,0 +1,32 @@
+package io.quiesce.core.facts;
+
+/** The type of the objects of a {@link Debt}, and their problem. */
+public enum DebtKind {
+    UNFLUSHED("volume", "was not flushed", "were not flushed"),
+    SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
+    PROBE_FILES("vPool", "may hold files of a probe", "may hold files of a probe"),
+    /** Only the runs of earlier releases have it. */
+    TAKEN("thing", "was not put back", "were not put back"),
+    OPEN_CHANGES("change", "is still in effect", "are still in effect"),
+    DIFFERENT("thing", "is not as before", "are not as before"),
+    MACHINES_OFF("virtual machine", "is off", "are off"),
+    NODES_ON("node", "stays on", "stay on"),
+    NODES_OFF("node", "is off", "are off"),
+    NODES_SILENT("node", "does not say how it is", "do not say how they are"),
+    NODES_SKIPPED("node", "was skipped", "were skipped"),
+    STEPS("step", "was left out", "were left out");
+
+    private final String thing;
+    private final String ofOne;
+    private final String ofMany;
+
+    DebtKind(String thing, String ofOne, String ofMany) {
+        this.thing = thing;
+        this.ofOne = ofOne;
+        this.ofMany = ofMany;
+    }
+
+    String phrase(int number) {
+        return Naming.counted(number, thing) + " " + Naming.verb(number, ofOne, ofMany);
+    }
+}

@@ -1,0 +1,103 @@
+package io.quiesce.core.facts;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One result of looking before acting.
+ *
+ * @param subject the node, vPool or cluster concerned
+ * @param text one sentence or two for an operator
+ * @param kind the key under which consent covers a finding whose text varies, for example with an amount; null if the
+ *     text is the key
+ * @param code the {@link FindingCode#id}; null if an earlier release stored the finding. Consent and fingerprints do not
+ *     depend on code and values.
+ * @param values what the text was filled with, by name; empty if an earlier release stored the finding
+ */
+public record Finding(
+        FindingSeverity severity,
+        String subject,
+        String text,
+        @Nullable String kind,
+        @Nullable String code,
+        Map<String, List<String>> values)
+        implements Comparable<Finding> {
+
+    private static final int MAX_TEXT_LENGTH = 1000;
+
+    public Finding {
+        if (subject.isBlank() || text.isBlank()) {
+            throw new IllegalArgumentException("a finding about '%s' says '%s'".formatted(subject, text));
+        }
+        values = values == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
+
+    /** @param values in the order in which the code names them */
+    public static Finding of(FindingSeverity severity, String subject, FindingCode code, Object... values) {
+        return new Finding(
+                severity,
+                subject,
+                code.text(values),
+                null,
+                code.id(),
+                code.template().named(values));
+    }
+
+    /** Returns a copy that is identified by this key instead of by its text. */
+    public Finding ofKind(String word) {
+        return new Finding(severity, subject, text, word, code, values);
+    }
+
+    /** Whether consent to this finding extends to {@code other}, which must be the same finding and no more severe. */
+    public boolean covers(Finding other) {
+        return subject.equals(other.subject)
+                && (kind == null ? text.equals(other.text) : kind.equals(other.kind))
+                && severity.compareTo(other.severity) <= 0;
+    }
+
+    public static Finding blocks(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.BLOCKS, subject, code, values);
+    }
+
+    public static Finding needsConsent(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.NEEDS_CONSENT, subject, code, values);
+    }
+
+    public static Finding informs(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.INFORMS, subject, code, values);
+    }
+
+    /** Joins the first {@code most} findings, each with its subject. */
+    public static String sentences(List<Finding> findings, int most) {
+        return findings.stream()
+                .limit(most)
+                .map(finding -> abridged(finding.subject + ": " + finding.text))
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Shortens a text for a message or a form. A finding names all its objects, which may be thousands. Its end is
+     * kept, because that says what to do.
+     */
+    public static String abridged(String text) {
+        if (text.length() <= MAX_TEXT_LENGTH) {
+            return text;
+        }
+        int start = text.lastIndexOf(' ', MAX_TEXT_LENGTH / 2) + 1;
+        int end = Math.max(text.indexOf(' ', text.length() - MAX_TEXT_LENGTH / 4), text.length() - MAX_TEXT_LENGTH / 4);
+        return "%s[… %d characters left out; the run's plan page has them]%s"
+                .formatted(text.substring(0, start), end - start, text.substring(end));
+    }
+
+    /** The gravest first, then by subject and text. */
+    @Override
+    public int compareTo(Finding other) {
+        int order = severity.compareTo(other.severity);
+        order = order != 0 ? order : subject.compareTo(other.subject);
+        return order != 0 ? order : text.compareTo(other.text);
+    }
+}

@@ -1,0 +1,7 @@
+package io.quiesce.core.facts;
+
+/** Whether a node is on or off after a {@link PlannedAct}. */
+public enum PlannedPower {
+    ON,
+    OFF
+}

@@ -1,0 +1,73 @@
+package io.quiesce.core.facts;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The latest results of one check of a run.
+ *
+ * @param id tells the check from the others of its run
+ * @param line the command with its values filled in; empty if the order has none
+ * @param results one for each subject
+ */
+public record RecordedCheck(
+        String id, String name, CheckOrder order, String line, Instant checkedAt, List<CheckResult> results) {
+
+    public RecordedCheck {
+        results = List.copyOf(results);
+    }
+
+    /** Returns a copy for the state of a cluster, in which a result that would not block a plan is a warning. */
+    public RecordedCheck asState() {
+        List<CheckResult> capped = results.stream()
+                .map(result -> result.status() == CheckStatus.OK || has(result, FindingSeverity.BLOCKS)
+                        ? result
+                        : result.with(CheckStatus.WARNING))
+                .toList();
+        return new RecordedCheck(id, name, order, line, checkedAt, capped);
+    }
+
+    /** Returns a finding for each result that is not OK. */
+    public List<Finding> findings() {
+        return results.stream().flatMap(result -> finding(result).stream()).toList();
+    }
+
+    public Optional<Finding> finding(CheckResult result) {
+        return order.severityOf(result.status()).map(severity -> CheckCode.finding(severity, result));
+    }
+
+    /**
+     * Returns the results that a run must not pass without a person: those that block, and the warnings that nobody has
+     * accepted. A note was never accepted, so it excuses nothing.
+     *
+     * @param approved the checks of the approved plan
+     */
+    public List<CheckResult> obstacles(List<RecordedCheck> approved) {
+        return obstaclesDespite(approved.stream().filter(this::isSameCheck).toList());
+    }
+
+    /** Like {@link #obstacles}, where the caller knows which approved checks ask the same as this one. */
+    public List<CheckResult> obstaclesDespite(List<RecordedCheck> same) {
+        List<CheckResult> accepted = same.stream()
+                .flatMap(check -> check.with(FindingSeverity.NEEDS_CONSENT).stream())
+                .toList();
+        return results.stream()
+                .filter(result -> has(result, FindingSeverity.BLOCKS)
+                        || (has(result, FindingSeverity.NEEDS_CONSENT)
+                                && accepted.stream().noneMatch(earlier -> earlier.covers(result))))
+                .toList();
+    }
+
+    private boolean isSameCheck(RecordedCheck other) {
+        return order.command().isEmpty() ? id.equals(other.id) : order.command().equals(other.order.command());
+    }
+
+    private List<CheckResult> with(FindingSeverity severity) {
+        return results.stream().filter(result -> has(result, severity)).toList();
+    }
+
+    private boolean has(CheckResult result, FindingSeverity severity) {
+        return order.severityOf(result.status()).equals(Optional.of(severity));
+    }
+}

@@ -1,0 +1,36 @@
+package io.quiesce.core.facts;
+
+import java.util.List;
+
+/** The result of a survey, stored as the plan of a run. Each implementing record is a stored format. */
+public interface Surveyed extends StackPlan {
+
+    /** Returns the findings that a person should read before approving. */
+    List<Finding> findings();
+
+    /** Returns how many of the last acts follow the diagram's own steps, which patch and reboot the node. */
+    default int actsAfterReboot() {
+        return 0;
+    }
+
+    /** A survey that wraps the plan of its stack. */
+    interface WithPlan extends Surveyed {
+
+        StackPlan plan();
+
+        @Override
+        default String cluster() {
+            return plan().cluster();
+        }
+
+        @Override
+        default String hash() {
+            return plan().hash();
+        }
+
+        @Override
+        default List<PlannedAct> acts() {
+            return plan().acts();
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Tells what kind of database this is, and what its errors mean: transient, closed, or not a lab's. It knows no other
- * package of ours but {@code basics}.
- */
-@NullMarked
-package io.quiesce.database;
-
-import org.jspecify.annotations.NullMarked;

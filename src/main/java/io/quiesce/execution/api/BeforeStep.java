@@ -1,8 +1,0 @@
-package io.quiesce.execution.api;
-
-/** Brings this engine up to date before each round of a step, which may belong to a run that another engine began. */
-public interface BeforeStep {
-
-    /** If this throws, the step does not run, and is tried again. */
-    void catchUp();
-}

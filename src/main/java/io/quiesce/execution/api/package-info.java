@@ -1,5 +1,0 @@
-/** What a step sees of the engine: its interface, its context, its outcome and its description. */
-@NullMarked
-package io.quiesce.execution.api;
-
-import org.jspecify.annotations.NullMarked;

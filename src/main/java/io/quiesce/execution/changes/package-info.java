@@ -1,5 +1,0 @@
-/** Stores what runs have changed on a cluster and not yet put back. It knows no stack, and asks no host. */
-@NullMarked
-package io.quiesce.execution.changes;
-
-import org.jspecify.annotations.NullMarked;

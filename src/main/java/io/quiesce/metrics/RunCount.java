@@ -1,3 +1,0 @@
-package io.quiesce.metrics;
-
-record RunCount(String runbook, String cluster, long number) {}

@@ -1,6 +1,0 @@
-package io.quiesce.notifications.message;
-
-public enum NoticeChannel {
-    MAIL,
-    WEBHOOK
-}

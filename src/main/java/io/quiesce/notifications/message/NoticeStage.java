@@ -1,8 +1,0 @@
-package io.quiesce.notifications.message;
-
-/** Whether this is the first notice about a matter, a reminder, or the all-clear. */
-public enum NoticeStage {
-    FIRST,
-    AGAIN,
-    OVER
-}

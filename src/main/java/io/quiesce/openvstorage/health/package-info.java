@@ -1,5 +1,0 @@
-/** The health check: turns what the nodes answer into problems, and orders their repairs. */
-@NullMarked
-package io.quiesce.openvstorage.health;
-
-import org.jspecify.annotations.NullMarked;

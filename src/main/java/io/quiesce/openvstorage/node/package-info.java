@@ -1,5 +1,0 @@
-/** Probes one node: release, framework, services and mounts. It also starts a service. */
-@NullMarked
-package io.quiesce.openvstorage.node;
-
-import org.jspecify.annotations.NullMarked;

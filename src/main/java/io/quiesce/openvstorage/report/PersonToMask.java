@@ -1,9 +1,0 @@
-package io.quiesce.openvstorage.report;
-
-/** A person with a login. Unknown fields are empty strings. */
-public record PersonToMask(String login, String firstName, String lastName, String email) {
-
-    public static PersonToMask of(String login) {
-        return new PersonToMask(login, "", "", "");
-    }
-}

@@ -1,5 +1,0 @@
-/** The steps that check and repair services, and write the bug report. */
-@NullMarked
-package io.quiesce.openvstorage.steps.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The steps that stop virtual machines, and start those again that ran. */
-@NullMarked
-package io.quiesce.openvstorage.steps.vms;
-
-import org.jspecify.annotations.NullMarked;

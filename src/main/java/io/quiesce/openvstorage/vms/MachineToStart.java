@@ -1,4 +1,0 @@
-package io.quiesce.openvstorage.vms;
-
-/** A virtual machine, and the node that it ran on. */
-public record MachineToStart(String node, String name) {}

@@ -1,4 +1,0 @@
-package io.quiesce.openvstorage.vms;
-
-/** A virtual machine to be stopped. */
-public record MachineToStop(String node, String name, String state, boolean autostart) {}

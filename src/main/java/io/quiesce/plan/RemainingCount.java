@@ -1,6 +1,0 @@
-package io.quiesce.plan;
-
-import java.time.Instant;
-
-/** How many items of a drain were left at one moment. */
-public record RemainingCount(Instant at, long left) {}

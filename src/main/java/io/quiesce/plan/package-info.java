@@ -1,9 +1,0 @@
-/**
- * The types that describe a run's plan: its acts, findings, debts and fingerprint.
- *
- * <p>Every stack uses these types, so this package may depend only on the JDK and {@code basics}.
- */
-@NullMarked
-package io.quiesce.plan;
-
-import org.jspecify.annotations.NullMarked;

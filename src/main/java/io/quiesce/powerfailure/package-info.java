@@ -1,5 +1,0 @@
-/** Shutdowns that two people approve before the power fails, since nobody may be there when it does. */
-@NullMarked
-package io.quiesce.powerfailure;
-
-import org.jspecify.annotations.NullMarked;

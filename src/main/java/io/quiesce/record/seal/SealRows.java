@@ -1,0 +1,256 @@
+package io.quiesce.record.seal;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.seal.chain.Seal;
+import io.quiesce.record.seal.chain.Stamp;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes the tables of the chain. It locks no row that anything but a seal writes. */
+@Component
+final class SealRows {
+
+    private static final int PART_BYTES = 512 * 1024;
+    private static final int PAGE = 1_000;
+
+    private final JdbcClient jdbc;
+
+    SealRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** A seal, with the counters that the table's definition explains. */
+    record Link(Stamp stamp, long totalEvents, long lastEvent, long settled) {
+
+        static final Link BEFORE_FIRST = new Link(new Stamp(0, Instant.EPOCH, Seal.NO_PREVIOUS), 0, 0, 0);
+
+        long number() {
+            return stamp.number();
+        }
+    }
+
+    Link head() {
+        return jdbc.sql("select * from seal where no = (select max(no) from seal)")
+                .query(SealRows::link)
+                .optional()
+                .orElse(Link.BEFORE_FIRST);
+    }
+
+    boolean contains(Stamp stamp) {
+        return jdbc.sql("select * from seal where no = ?")
+                .param(stamp.number())
+                .query(SealRows::link)
+                .optional()
+                .filter(link -> link.stamp().hash().equals(stamp.hash()))
+                .isPresent();
+    }
+
+    private static Link link(ResultSet row, int index) throws SQLException {
+        Instant made = row.getObject("made_at", OffsetDateTime.class).toInstant();
+        return new Link(
+                new Stamp(row.getLong("no"), made, Sha256.of(row.getString("body"))),
+                row.getLong("total_events"),
+                row.getLong("last_event"),
+                row.getLong("settled"));
+    }
+
+    /** Returns the highest number of an event that was sealed before this time, or 0. */
+    long lastEventBefore(Instant time) {
+        return jdbc.sql("select last_event from seal where no = (select max(no) from seal where made_at < ?)")
+                .param(time.atOffset(ZoneOffset.UTC))
+                .query(Long.class)
+                .optional()
+                .orElse(0L);
+    }
+
+    List<AuditEntry> unsealedAfter(long number) {
+        String sql =
+                """
+                select e.* from audit_event e
+                where e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
+                order by e.no fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(Seal.MAX_EVENTS))
+                .param(number)
+                .query(AuditEntry::read)
+                .list();
+    }
+
+    /** Returns events that no seal will ever cover: too old for the next one, or assigned to one that does not exist. */
+    List<Long> strayEvents(long settled, int atMost) {
+        String sql =
+                """
+                select e.no from audit_event e
+                where e.no <= ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
+                union all
+                select s.event_no from sealed_event s where not exists (select 1 from seal where seal.no = s.seal_no)
+                order by 1 fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(atMost))
+                .param(settled)
+                .query((row, index) -> row.getLong(1))
+                .list();
+    }
+
+    int countAfter(long number, int atMost) {
+        return jdbc.sql("select count(*) from (select no from audit_event where no > ? fetch first %d rows only) e"
+                        .formatted(atMost))
+                .param(number)
+                .query(Integer.class)
+                .single();
+    }
+
+    Set<Long> unsealedAmong(Collection<Long> events) {
+        Set<Long> unsealed = new HashSet<>(events);
+        if (!events.isEmpty()) {
+            jdbc.sql("select event_no from sealed_event where event_no in (:events)")
+                    .param("events", events)
+                    .query((row, index) -> row.getLong(1))
+                    .list()
+                    .forEach(unsealed::remove);
+        }
+        return unsealed;
+    }
+
+    boolean isRemoved(String run) {
+        return jdbc.sql("select removed from sealed_run where run_id = ?")
+                .param(run)
+                .query(Boolean.class)
+                .optional()
+                .orElse(false);
+    }
+
+    /** Call it in a transaction. The seal's number comes first: a second engine fails on it, so the chain never forks. */
+    void insert(Link link, Seal seal, String signature, List<SpooledRecord> records) {
+        jdbc.sql(
+                        """
+                        insert into seal (no, made_at, body, signature, total_events, last_event, settled)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
+                .params(seal.number(), seal.time().atOffset(ZoneOffset.UTC), seal.text(), signature)
+                .params(link.totalEvents(), link.lastEvent(), link.settled())
+                .update();
+        if (!seal.events().isEmpty()) {
+            List<Object[]> pairs = seal.events().stream()
+                    .map(event -> new Object[] {Long.valueOf(event.name()), seal.number()})
+                    .toList();
+            jdbc.sql("insert into sealed_event (event_no, seal_no) values :pairs")
+                    .param("pairs", pairs)
+                    .update();
+        }
+        records.forEach(this::insert);
+        for (String run : seal.removed()) {
+            jdbc.sql("delete from sealed_record where run_id = ?").param(run).update();
+            jdbc.sql("delete from sealed_run where run_id = ?").param(run).update();
+            insertRun(run, true);
+        }
+    }
+
+    private void insert(SpooledRecord record) {
+        insertRun(record.runId(), false);
+        try {
+            InputStream in = record.compressed();
+            byte[] bytes = in.readNBytes(PART_BYTES);
+            for (int part = 0; bytes.length > 0; part++) {
+                jdbc.sql("insert into sealed_record (run_id, part, bytes) values (?, ?, ?)")
+                        .params(record.runId(), part, bytes)
+                        .update();
+                bytes = in.readNBytes(PART_BYTES);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the temporary file of the run " + record.runId() + " cannot be read", e);
+        }
+    }
+
+    private void insertRun(String run, boolean removed) {
+        jdbc.sql("insert into sealed_run (run_id, removed) values (?, ?)")
+                .params(run, removed)
+                .update();
+    }
+
+    /** Returns the events that the database assigns to this seal. Twice as many as a seal holds are enough to tell. */
+    List<AuditEntry> eventsOf(long seal) {
+        String sql =
+                """
+                select e.* from sealed_event s join audit_event e on e.no = s.event_no
+                where s.seal_no = ? order by s.event_no fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(2 * Seal.MAX_EVENTS))
+                .param(seal)
+                .query(AuditEntry::read)
+                .list();
+    }
+
+    /** @param runs those that have a record */
+    record Contents(long lastSeal, List<String> runs) {}
+
+    /** One statement, so that each record comes with its seal, also while an engine seals. */
+    Contents contents() {
+        String sql = "select max(no), null from seal union all select 0, run_id from sealed_record where part = 0";
+        return jdbc.sql(sql).query(row -> {
+            long lastSeal = 0;
+            List<String> runs = new ArrayList<>();
+            while (row.next()) {
+                lastSeal = Math.max(lastSeal, row.getLong(1));
+                Optional.ofNullable(row.getString(2)).ifPresent(runs::add);
+            }
+            return new Contents(lastSeal, runs);
+        });
+    }
+
+    /** Returns the numbers of the seals in ascending order, and loads them only as they are read. */
+    Stream<Long> seals(long after, long upTo) {
+        return Stream.iterate(page(after, upTo), page -> !page.isEmpty(), page -> page(page.get(page.size() - 1), upTo))
+                .flatMap(List::stream);
+    }
+
+    private List<Long> page(long after, long upTo) {
+        return jdbc.sql("select no from seal where no > ? and no <= ? order by no fetch first %d rows only"
+                        .formatted(PAGE))
+                .params(after, upTo)
+                .query((row, index) -> row.getLong(1))
+                .list();
+    }
+
+    /** @param column {@code body} or {@code signature} */
+    String text(long seal, String column) {
+        return jdbc.sql("select " + column + " from seal where no = ?")
+                .param(seal)
+                .query(String.class)
+                .optional()
+                .orElse("");
+    }
+
+    Optional<byte[]> part(String run, int part) {
+        return jdbc.sql("select bytes from sealed_record where run_id = ? and part = ?")
+                .params(run, part)
+                .query((row, index) -> row.getBytes(1))
+                .optional();
+    }
+
+    boolean hasRecord(String run) {
+        return jdbc.sql("select count(*) from sealed_record where run_id = ? and part = 0")
+                        .param(run)
+                        .query(Long.class)
+                        .single()
+                > 0;
+    }
+
+    long removedRuns() {
+        return jdbc.sql("select count(*) from sealed_run where removed")
+                .query(Long.class)
+                .single();
+    }
+}

@@ -1,0 +1,112 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.SecretMask;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * The bug reports of runs, each in two forms: as it is, and masked. A run may write several; they are numbered from 1.
+ * Thread-safe.
+ */
+@Component
+public final class BugReports {
+
+    private static final int MAX_TITLE = 1_000;
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    BugReports(JdbcClient jdbc, TransactionTemplate transaction, Transcript transcript, Clock clock) {
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    /** A stored report without its content. */
+    public record BugReportSummary(int number, Instant at, String title) {}
+
+    /**
+     * Stores a report and adds a note to the run. Does nothing if the same piece of work has already stored one, so a
+     * step repeated after a crash reports once.
+     *
+     * @param begun when the piece of work began
+     * @param note builds the note from the report's number
+     */
+    public void keep(
+            String runId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
+        String count = "select count(*) from bug_report where root_id = ? and begun_at = ?";
+        OffsetDateTime begunAt = begun.atOffset(ZoneOffset.UTC);
+        transaction.executeWithoutResult(status -> {
+            if (jdbc.sql(count).params(runId, begunAt).query(Integer.class).single() == 0) {
+                List<BugReportSummary> newestFirst = of(runId);
+                int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
+                insert(runId, number, false, begun, asItIs);
+                insert(runId, number, true, begun, masked);
+                transcript.note(runId, note.apply(number));
+            }
+        });
+    }
+
+    private void insert(String runId, int number, boolean masked, Instant begun, BugReportText form) {
+        String whole = storable(form.title());
+        String title = whole.substring(0, Math.min(whole.length(), MAX_TITLE));
+        String sql =
+                """
+                insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
+                values (?, ?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
+                .params(runId, number, masked, begun.atOffset(ZoneOffset.UTC))
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, storable(form.markdown()))
+                .update();
+        new TreeMap<>(form.logs()).forEach((path, text) -> jdbc.sql(
+                        "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)")
+                .params(runId, number, masked, path, storable(text))
+                .update());
+    }
+
+    /** Neither form holds a known secret. */
+    private static String storable(String text) {
+        return Transcript.storable(SecretMask.KNOWN.hide(text));
+    }
+
+    /** The reports of a run, the newest first. */
+    public List<BugReportSummary> of(String runId) {
+        String sql =
+                """
+                select no as number, made_at as at, title from bug_report
+                where root_id = ? and not masked order by no desc""";
+        return jdbc.sql(sql).param(runId).query(BugReportSummary.class).list();
+    }
+
+    /** A report of a run in one of its forms; empty if there is no such report. */
+    public Optional<BugReportText> find(String runId, int number, boolean masked) {
+        return jdbc.sql("select title, markdown from bug_report where root_id = ? and no = ? and masked = ?")
+                .params(runId, number, masked)
+                .query((row, index) -> new BugReportText(
+                        row.getString("title"), row.getString("markdown"), logs(runId, number, masked)))
+                .optional();
+    }
+
+    private Map<String, String> logs(String runId, int number, boolean masked) {
+        Map<String, String> logs = new TreeMap<>();
+        jdbc.sql("select path, text from bug_report_log where root_id = ? and no = ? and masked = ?")
+                .params(runId, number, masked)
+                .query(row -> {
+                    logs.put(row.getString("path"), row.getString("text"));
+                });
+        return logs;
+    }
+}

@@ -1,0 +1,90 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.LastAnswers.FullOutput;
+import io.quiesce.record.transcript.LastAnswers.ReadKey;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Stores what one command has printed, in the caller's transaction. */
+final class CommandOutputRows {
+
+    private static final int MAX_FLOOD = 64 * 1024;
+
+    private final JdbcClient jdbc;
+    private final LastAnswers answers;
+    private final ReadKey key;
+    private final boolean isRead;
+    private final long number;
+    private @Nullable FullOutput toRemember;
+
+    CommandOutputRows(JdbcClient jdbc, LastAnswers answers, String runId, Target target, Command command, long number) {
+        this.jdbc = jdbc;
+        this.answers = answers;
+        this.key = new ReadKey(runId, target.cluster(), target.node(), command.line(), command.input());
+        this.isRead = command.kind() == Command.Kind.READ;
+        this.number = number;
+    }
+
+    void keep(Output out, Output err) {
+        if (out.bytes() > 0) {
+            keepAnswer(out);
+        }
+        if (err.bytes() > 0) {
+            insert("err", Transcript.storable(withoutFlood(err)), err, null);
+        }
+        if (out.bytes() + err.bytes() > 0) {
+            CommandWords.queue(jdbc, number);
+        }
+    }
+
+    /** If a read mostly repeats an earlier output, stores only the differences. Never shortens an act this way. */
+    private void keepAnswer(Output out) {
+        String text = Transcript.storable(withoutFlood(out));
+        if (isRead && !out.truncated()) {
+            FullOutput earlier = answers.of(key).orElse(null);
+            if (earlier != null) {
+                Optional<String> shortened = Repetition.shortened(text, earlier.text(), earlier.command());
+                if (shortened.isPresent()) {
+                    insert("out", shortened.get(), out, earlier.command());
+                    return;
+                }
+            }
+            toRemember = new FullOutput(number, text);
+        }
+        insert("out", text, out, null);
+    }
+
+    /** Caches the output so that later outputs can refer to it. Call it only after the commit. */
+    void remember() {
+        if (toRemember != null) {
+            answers.keep(key, toRemember);
+        }
+    }
+
+    private void insert(String stream, String text, Output output, @Nullable Long repeats) {
+        String sql =
+                """
+                insert into command_output (command_no, stream, text, bytes, sha256, repeats)
+                values (?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
+                .params(number, stream, text, output.bytes(), output.sha256(), repeats)
+                .update();
+    }
+
+    /**
+     * Returns the text to store. A truncated output is unusable, and the next read may flood us again. Only its
+     * beginning is stored, followed by a line that marks the cut.
+     */
+    private static String withoutFlood(Output output) {
+        if (!output.truncated()) {
+            return output.text();
+        }
+        String beginning = output.text().substring(0, Math.min(output.text().length(), MAX_FLOOD));
+        return beginning + "\n… cut here: " + (output.sha256().isEmpty() ? "at least " : "") + output.bytes()
+                + " bytes were printed";
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.DebtKind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores the debts that runs had when they ended. Each change belongs to the caller's transaction. */
+@Component
+public final class Debts {
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+
+    Debts(JdbcClient jdbc, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+    }
+
+    /** Replaces the run's debt of this kind. An empty collection clears the debt. */
+    public void keep(String runId, DebtKind kind, Collection<String> things) {
+        Debt.of(kind, things).ifPresentOrElse(debt -> keep(runId, debt), () -> clear(runId, kind));
+    }
+
+    public void keep(String runId, Debt debt) {
+        String things = debt.things().stream()
+                .map(thing -> Transcript.storable(thing).replace('\n', ' '))
+                .collect(Collectors.joining("\n"));
+        transcript.write(() -> {
+            clear(runId, debt.kind());
+            jdbc.sql("insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)")
+                    .params(runId, debt.kind().name(), debt.number(), things)
+                    .update();
+        });
+    }
+
+    private void clear(String runId, DebtKind kind) {
+        String sql = "delete from debt where root_id = ? and kind = ?";
+        transcript.write(() -> jdbc.sql(sql).params(runId, kind.name()).update());
+    }
+
+    /** Maps each run's id to its debts, ordered by kind. Runs without debts have no entry. */
+    public Map<String, List<Debt>> of(Collection<String> runIds) {
+        Map<String, List<Debt>> debts = new HashMap<>();
+        if (!runIds.isEmpty()) {
+            jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
+                    .param("ids", runIds)
+                    .query(row -> {
+                        String names = row.getString("things");
+                        List<String> things = names.isEmpty() ? List.of() : List.of(names.split("\n", -1));
+                        Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);
+                        debts.computeIfAbsent(row.getString("root_id"), run -> new ArrayList<>())
+                                .add(debt);
+                    });
+        }
+        debts.values().forEach(ofRun -> ofRun.sort(Comparator.comparing(Debt::kind)));
+        return debts;
+    }
+}

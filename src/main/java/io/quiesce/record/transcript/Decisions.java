@@ -1,0 +1,176 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditLog;
+import io.quiesce.record.transcript.decisions.Answer;
+import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.Decision.Confirmation;
+import io.quiesce.record.transcript.decisions.DecisionEvents;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.ReleasedDecisions;
+import io.quiesce.record.transcript.decisions.ReleasedDecisions.StoredRow;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.jdbc.support.KeyHolder;
+import org.springframework.stereotype.Component;
+
+/** Stores the decisions of runs, and tells steps what people skipped, retried or forced. Thread-safe. */
+@Component
+public final class Decisions {
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+    private final AuditLog audit;
+
+    public Decisions(JdbcClient jdbc, Clock clock, AuditLog audit) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+        this.audit = audit;
+    }
+
+    /** Records an answer in the caller's transaction, so it is stored only if it takes effect. */
+    public void record(Answer answer) {
+        record(answer, UnaryOperator.identity());
+    }
+
+    /** @param addition adds to the audit event what the answer does not tell */
+    public void record(Answer answer, UnaryOperator<AuditEvent> addition) {
+        KeyHolder no = new GeneratedKeyHolder();
+        AnsweredTask task = answer.task();
+        DecisionScope scope = answer.scope();
+        String sql =
+                """
+                insert into decision (root_id, instance_id, task_id, task, question, person, decided_at, choice,
+                    comment_text, shown, step, objects, unclear, force_request, choice_label)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
+                .params(task.runId(), task.instanceId(), task.id())
+                .params(task.question().idAt(task.element()), task.question().value())
+                .params(answer.person(), Instant.now(clock).atOffset(ZoneOffset.UTC), answer.choice())
+                .params(Transcript.cut(answer.comment()), answer.shown(), scope.step())
+                .params(Json.write(new TreeSet<>(scope.objects())), Json.write(new TreeSet<>(scope.unclear())))
+                .param(answer.forceRequest().orElse(null))
+                .param(Transcript.cut(answer.label()))
+                .update(no, "no");
+        new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
+        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId())).quotingWhatWasShown();
+        audit.record(addition.apply(
+                events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
+    }
+
+    /** Returns a run's decisions, oldest first. An answer at <i>Confirm force</i> is part of the decision it is about. */
+    public List<Decision> of(String runId) {
+        return stored(jdbc, runId);
+    }
+
+    /** Like {@link #of}, for a migration. */
+    public static List<Decision> stored(JdbcClient jdbc, String runId) {
+        String sql =
+                """
+                select task_id, task, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,
+                    confirmed_by, force_request is not null as forceful,
+                    case when question is null or question = ? then shown end as shown
+                from decision where root_id = ? order by no""";
+        return ReleasedDecisions.complete(jdbc.sql(sql)
+                .params(Question.CONFIRM_FORCE.value(), runId)
+                .query(Decisions::read)
+                .list());
+    }
+
+    /** Returns the run's latest decision that matches. */
+    public Optional<Decision> latest(String runId, Predicate<Decision> wanted) {
+        return of(runId).stream().filter(wanted).reduce((earlier, later) -> later);
+    }
+
+    /** Returns the run's latest decision about one of these step beans. */
+    public Optional<Decision> latestAbout(String runId, Set<String> steps) {
+        return latest(runId, decision -> steps.contains(decision.step()));
+    }
+
+    /** Returns the objects whose failure a person skipped, at any step. */
+    public Set<String> skipped(String runId) {
+        return objects(runId, decision -> decision.is(Decision.SKIP));
+    }
+
+    /** Returns the objects whose failure a person skipped at one of these step beans. */
+    public Set<String> skipped(String runId, Set<String> steps) {
+        return objects(runId, decision -> decision.is(Decision.SKIP) && steps.contains(decision.step()));
+    }
+
+    /** Returns all objects that the matching decisions cover. */
+    public Set<String> objects(String runId, Predicate<Decision> wanted) {
+        return of(runId).stream()
+                .filter(wanted)
+                .flatMap(decision -> decision.objects().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the objects that were shown as unclear when a person chose to retry the step that this piece of work
+     * runs; none unless that is the latest decision about the step.
+     */
+    public Set<String> retriedUnclear(String runId, String workId) {
+        Set<String> step = jdbc.sql("select bean from work where id = ?")
+                .param(workId)
+                .query(String.class)
+                .set();
+        return latestAbout(runId, step)
+                .filter(decision -> decision.is(Decision.RETRY))
+                .map(Decision::unclear)
+                .orElse(Set.of());
+    }
+
+    /** Returns the confirmed decision for this force, unless people have decided about the same objects again since. */
+    public Optional<Decision> confirmed(String runId, String choice) {
+        Decision current = null;
+        for (Decision decision : of(runId)) {
+            if (decision.choice().equals(choice)
+                    || (current != null && current.step().equals(decision.step()))) {
+                current = decision;
+            }
+        }
+        return Optional.ofNullable(current).filter(decision -> decision.isConfirmed(choice));
+    }
+
+    private static StoredRow read(ResultSet row, int index) throws SQLException {
+        String task = row.getString("task");
+        String confirmTask = Objects.toString(row.getString("confirm_task_id"), "");
+        Optional<Question> question =
+                Optional.ofNullable(row.getString("question")).flatMap(Question::named);
+        Decision decision = new Decision(
+                row.getString("task_id"),
+                row.getObject("decided_at", OffsetDateTime.class).toInstant(),
+                question.orElseGet(() -> ReleasedDecisions.question(task)),
+                row.getString("choice"),
+                row.getString("person"),
+                question.isEmpty()
+                        ? DecisionScope.NONE
+                        : new DecisionScope(row.getString("step"), names(row, "objects"), names(row, "unclear")),
+                row.getBoolean("forceful"),
+                Optional.ofNullable(row.getString("confirmed_by"))
+                        .map(person -> new Confirmation(person, confirmTask)));
+        return new StoredRow(
+                decision, question.isEmpty(), task, confirmTask, Objects.toString(row.getString("shown"), "{}"));
+    }
+
+    private static Set<String> names(ResultSet row, String column) throws SQLException {
+        return Set.of(Json.read("the objects of a decision", row.getString(column), String[].class));
+    }
+}

@@ -1,0 +1,96 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Words the audit events of commands that change a host. An event names its command by number and never quotes it,
+ * because a line may hold a value from a form or from a host's output.
+ */
+final class HostChanges {
+
+    private static final Set<String> POWER_READS = Set.of("power state", "power uuid");
+
+    private HostChanges() {}
+
+    /**
+     * Returns empty for a read, and for a line that only collects the result of a change.
+     *
+     * @param number the command's line in the transcript
+     */
+    static Optional<AuditEvent> of(
+            JdbcClient jdbc, Origin origin, Target target, Command command, long number, boolean isStop) {
+        boolean isChange = command.kind().isAct()
+                ? !collects(jdbc, command, number)
+                : isStop || (command.kind() == Command.Kind.POWER && !POWER_READS.contains(command.line()));
+        if (!isChange) {
+            return Optional.empty();
+        }
+        if (command.purpose().isPoll()) {
+            return poll(jdbc, origin, target, command, number);
+        }
+        String text = isStop ? "Ended the processes that the run had left" : text(origin, target, command);
+        return Optional.of(AuditEvent.of(AuditKind.HOST_CHANGED, origin.person(), text)
+                .withRun(origin.runId())
+                .withCluster(target.cluster())
+                .withNode(target.node())
+                .with("command", number)
+                .with("step", origin.step())
+                .with(
+                        "script",
+                        command.script().map(call -> call.script().name()).orElse("")));
+    }
+
+    /** Only the first poll of a kind on a node is an event. The run's record has them all. */
+    private static Optional<AuditEvent> poll(
+            JdbcClient jdbc, Origin origin, Target target, Command command, long number) {
+        String text = "Began to poll " + command.purpose().text();
+        boolean isFirst = jdbc.sql("select no from audit_event where run_id = ? and node || '' = ? and text = ?")
+                .params(origin.runId(), target.node(), text)
+                .query(Long.class)
+                .list()
+                .isEmpty();
+        return Optional.of(AuditEvent.of(AuditKind.HOST_POLLED, origin.person(), text)
+                        .withRun(origin.runId())
+                        .withCluster(target.cluster())
+                        .withNode(target.node())
+                        .with("command", number)
+                        .with("step", origin.step()))
+                .filter(any -> isFirst);
+    }
+
+    /** A change is sent again under its id until it has exited. A long one exits with 0 while it is running. */
+    private static boolean collects(JdbcClient jdbc, Command command, long number) {
+        String sql =
+                """
+                select outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0) from command
+                where command_id = ? and no < ? and (outcome is null or outcome <> 'not started')
+                order by sent_at desc, no desc fetch first 1 rows only""";
+        return jdbc.sql(sql)
+                .params(command.id(), number)
+                .query(Boolean.class)
+                .optional()
+                .orElse(false);
+    }
+
+    private static String text(Origin origin, Target target, Command command) {
+        if (command.kind() == Command.Kind.POWER) {
+            return "Sent '%s' to the BMC".formatted(command.line());
+        }
+        if (command.script().isPresent()) {
+            String sentence = command.script().get().script().sentence().replaceFirst("\\.$", "");
+            return sentence.isEmpty() ? "Ran " + command.script().get().script().name() : sentence;
+        }
+        if (!command.purpose().text().isEmpty()) {
+            return command.purpose().text();
+        }
+        String prefix = origin.prefix(target.node());
+        String name = command.id().startsWith(prefix) ? command.id().substring(prefix.length()) : command.id();
+        return "Sent '%s' in the step %s".formatted(name, origin.step());
+    }
+}

@@ -1,0 +1,29 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.Sha256;
+
+/**
+ * Where a command comes from: which run, which piece of work in it, which step of the diagram, and who started it.
+ *
+ * @param runId the run's root process instance id
+ * @param workId the piece of work; the same when it is repeated after a crash
+ * @param step the id of the step in the diagram
+ * @param person who started the run
+ */
+public record Origin(String runId, String workId, String step, String person) {
+
+    /** Returns the prefix of all command ids of a run. No other run has the same prefix. */
+    public static String runPrefix(String runId) {
+        return Sha256.of(runId).substring(0, 10) + ".";
+    }
+
+    /** Returns the id under which a node knows a change. A full id stays as it is. */
+    public String actId(String node, String id) {
+        return id.startsWith(runPrefix(runId)) ? id : prefix(node) + id;
+    }
+
+    /** Returns the prefix of all command ids of this piece of work on a node. */
+    String prefix(String node) {
+        return runPrefix(runId) + Sha256.of(workId).substring(0, 8) + "." + node + ".";
+    }
+}

@@ -1,0 +1,108 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.record.audit.AuditLog;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Records refused requests. Commits in its own transaction, because the request is rolled back. Thread-safe. */
+@Component
+public final class RefusedAttempts {
+
+    private static final Duration RECENT = Duration.ofDays(1);
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+    private final TransactionTemplate atOnce;
+    private final Clock clock;
+    private final AuditLog audit;
+
+    RefusedAttempts(
+            JdbcClient jdbc,
+            Transcript transcript,
+            PlatformTransactionManager transactions,
+            Clock clock,
+            AuditLog audit) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+        this.atOnce = new TransactionTemplate(transactions);
+        this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.clock = clock;
+        this.audit = audit;
+    }
+
+    /** A refused attempt that belongs to no run. */
+    public record RefusedAttempt(Instant at, String person, String text) {}
+
+    /**
+     * Keeps an attempt in the notes of its run, or in the list of those without a run.
+     *
+     * @param why the sentence that the person was told
+     */
+    public void keep(Optional<String> runId, String person, String why) {
+        keep(runId, "", person, why, why);
+    }
+
+    /**
+     * Like {@link #keep(Optional, String, String)}. Beyond a flood of attempts, only the audit log counts them.
+     *
+     * @param cluster empty if it is unknown, or that of the run
+     * @param brief the sentence for the audit log, which quotes no host
+     */
+    public void keep(Optional<String> runId, String cluster, String person, String why, String brief) {
+        audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, person, "Was refused: " + brief)
+                .withRun(runId.orElse(""))
+                .withCluster(cluster));
+        if (audit.isFlood(AuditKind.REFUSED, person)) {
+            return;
+        }
+        atOnce.executeWithoutResult(status -> {
+            if (runId.isPresent()) {
+                transcript.note(runId.get(), person, "%s was refused: %s".formatted(person, why));
+            } else {
+                insert(person, why);
+            }
+        });
+    }
+
+    private void insert(String person, String why) {
+        if (Starter.isAutomatic(person)) {
+            // a timer repeats its attempt without end
+            jdbc.sql("delete from refused_attempt where person = ? and text = ?")
+                    .params(person, Transcript.cut(why))
+                    .update();
+        }
+        jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), person, Transcript.cut(why))
+                .update();
+    }
+
+    /** Returns the timer starts that were refused in the last 24 hours, the newest first. */
+    public List<RefusedAttempt> ofTimers() {
+        String sql =
+                """
+                select refused_at as at, person, text from refused_attempt
+                where person = ? and refused_at > ? order by no desc limit 100""";
+        return jdbc.sql(sql)
+                .params(Starter.TIMER, Instant.now(clock).minus(RECENT).atOffset(ZoneOffset.UTC))
+                .query(RefusedAttempt.class)
+                .list();
+    }
+
+    /** Returns the latest attempts that belong to no run, the newest first. */
+    public List<RefusedAttempt> latest(int atMost) {
+        String sql = "select refused_at as at, person, text from refused_attempt order by no desc limit %s";
+        return jdbc.sql(sql.formatted(atMost)).query(RefusedAttempt.class).list();
+    }
+}

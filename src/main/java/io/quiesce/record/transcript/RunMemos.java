@@ -1,0 +1,92 @@
+package io.quiesce.record.transcript;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Stores a run's memos for later steps and runs: one JSON text per kind, in the caller's format. Thread-safe. */
+@Component
+public final class RunMemos {
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+    private final Transcript transcript;
+
+    RunMemos(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+        this.transaction = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    /** The text of a run; empty before the first change. */
+    public Optional<String> of(MemoKind kind, String runId) {
+        String sql = "select body from %s where root_id = ?".formatted(kind.table);
+        return jdbc.sql(sql).param(runId).query(String.class).optional();
+    }
+
+    /**
+     * Updates a run's memo under a row lock.
+     *
+     * @param initial the text that is passed to {@code change} if the run has no memo yet
+     */
+    public void change(MemoKind kind, String runId, String cluster, String initial, UnaryOperator<String> change) {
+        Runnable once = () -> transaction.executeWithoutResult(
+                status -> transcript.write(() -> changeUnderLock(kind, runId, cluster, initial, change)));
+        try {
+            once.run();
+        } catch (DuplicateKeyException somebodyWasFirst) {
+            once.run();
+        }
+    }
+
+    private void changeUnderLock(
+            MemoKind kind, String runId, String cluster, String initial, UnaryOperator<String> change) {
+        String sql = "select body from %s where root_id = ? for update".formatted(kind.table);
+        Optional<String> body = jdbc.sql(sql).param(runId).query(String.class).optional();
+        if (body.isPresent()) {
+            jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
+                    .params(change.apply(body.get()), runId)
+                    .update();
+        } else {
+            jdbc.sql("insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table))
+                    .params(runId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
+                    .update();
+        }
+    }
+
+    /** Deletes a run's memo, if it has one. */
+    public void forget(MemoKind kind, String runId) {
+        String sql = "delete from %s where root_id = ?".formatted(kind.table);
+        transcript.write(() -> jdbc.sql(sql).param(runId).update());
+    }
+
+    /** A run's memo, and when it was first written. */
+    public record DatedMemo(String runId, Instant madeAt, String body) {}
+
+    /** Returns the clusters that have memos of this kind. */
+    public List<String> clusters(MemoKind kind) {
+        String sql = "select distinct cluster from %s order by cluster".formatted(kind.table);
+        return jdbc.sql(sql).query(String.class).list();
+    }
+
+    /** Returns the latest memos of a cluster, the newest first. Read-only runs leave nothing for later runs. */
+    public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
+        String sql =
+                """
+                select root_id as runId, made_at as madeAt, body from %s
+                where cluster = ? and root_id not in (select root_id from read_only_run)
+                order by made_at desc fetch first %s rows only"""
+                        .formatted(kind.table, atMost);
+        return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();
+    }
+}

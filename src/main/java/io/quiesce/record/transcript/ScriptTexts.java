@@ -1,0 +1,50 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.command.Script;
+import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Stores the text of a script once, however often it runs. Commands refer to it by its digest. Thread-safe. */
+final class ScriptTexts {
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate atOnce;
+
+    ScriptTexts(JdbcClient jdbc, TransactionTemplate atOnce) {
+        this.jdbc = jdbc;
+        this.atOnce = atOnce;
+    }
+
+    /** Commits the text unless it is stored, and returns its digest. The time of use keeps it until its command is. */
+    synchronized String keep(Script script, OffsetDateTime now) {
+        String text = script.listing();
+        String sha256 = Sha256.of(text);
+        try {
+            atOnce.executeWithoutResult(status -> {
+                // once an hour is enough, and spares a write for each command
+                if (!isUsedSince(sha256, now.minusHours(1)) && !markUsed(sha256, now)) {
+                    jdbc.sql("insert into script_text (sha256, bytes, text, used_at) values (?, ?, ?, ?)")
+                            .params(sha256, text.getBytes(StandardCharsets.UTF_8).length, text, now)
+                            .update();
+                }
+            });
+        } catch (DuplicateKeyException stored) {
+            // another engine was faster
+        }
+        return sha256;
+    }
+
+    private boolean isUsedSince(String sha256, OffsetDateTime since) {
+        String sql = "select count(*) from script_text where sha256 = ? and used_at > ?";
+        return jdbc.sql(sql).params(sha256, since).query(Long.class).single() > 0;
+    }
+
+    private boolean markUsed(String sha256, OffsetDateTime now) {
+        String sql = "update script_text set used_at = ? where sha256 = ?";
+        return jdbc.sql(sql).params(now, sha256).update() > 0;
+    }
+}

@@ -1,0 +1,151 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.PresenceListener;
+import io.quiesce.core.command.Target;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores each node's last known state and the time of that sighting. Thread-safe. */
+@Component
+public final class SeenNodes implements PresenceListener {
+
+    private static final Logger log = LoggerFactory.getLogger(SeenNodes.class);
+
+    /** The minimum interval between writes for a node that keeps answering. */
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    private static final String UPDATE =
+            """
+            update seen_node set presence = ?, seen_at = ?, shut_down = (shut_down and ?)
+            where cluster = ? and node = ? and seen_at <= ?""";
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+    private final Map<Target, Instant> answered = new ConcurrentHashMap<>();
+
+    SeenNodes(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        // the column would round a finer time up, past the next sighting
+        this.clock = Clock.tick(clock, Duration.ofMillis(1));
+    }
+
+    /** A node as it was seen last. */
+    public record LastSighting(Target target, NodePresence presence, Instant at) {}
+
+    public List<LastSighting> all() {
+        return jdbc.sql("select cluster, node, presence, seen_at from seen_node order by cluster, node")
+                .query((row, index) -> new LastSighting(
+                        new Target(row.getString(1), row.getString(2)),
+                        NodePresence.valueOf(row.getString(3)),
+                        row.getObject(4, OffsetDateTime.class).toInstant()))
+                .list();
+    }
+
+    /** Ignores database failures. No change depends on a sighting, so a lost one must not fail the step. */
+    private static void tryToWrite(Runnable write) {
+        try {
+            write.run();
+        } catch (DataAccessException away) {
+            log.debug("how a node was seen is not kept: {}", away.getMessage());
+        }
+    }
+
+    @Override
+    public void saw(Target target, NodePresence presence) {
+        tryToWrite(() -> keep(target, presence));
+    }
+
+    @Override
+    public void wasShutDown(Target target) {
+        tryToWrite(() -> jdbc.sql("update seen_node set shut_down = true where cluster = ? and node = ?")
+                .params(target.cluster(), target.node())
+                .update());
+    }
+
+    /** Returns the nodes that a run has shut down, and that have not been seen up since. */
+    public Set<String> shutDown(String cluster) {
+        return Set.copyOf(jdbc.sql("select node from seen_node where cluster = ? and shut_down")
+                .param(cluster)
+                .query((row, index) -> row.getString(1))
+                .list());
+    }
+
+    private void keep(Target target, NodePresence presence) {
+        Instant now = clock.instant();
+        if (presence == NodePresence.UP) {
+            answered.put(target, now);
+        } else {
+            answered.remove(target);
+        }
+        if (change(UPDATE, target, presence, now) == 0) {
+            try {
+                jdbc.sql("insert into seen_node (cluster, node, presence, seen_at) values (?, ?, ?, ?)")
+                        .params(target.cluster(), target.node(), presence.name(), now.atOffset(ZoneOffset.UTC))
+                        .update();
+            } catch (DuplicateKeyException newer) {
+                log.debug("another engine has seen {} since", target);
+            }
+        }
+    }
+
+    private int change(String update, Target target, NodePresence presence, Instant now) {
+        OffsetDateTime at = now.atOffset(ZoneOffset.UTC);
+        return jdbc.sql(update)
+                .params(presence.name(), at, presence != NodePresence.UP, target.cluster(), target.node(), at)
+                .update();
+    }
+
+    /** Wraps a runner so that each command's result updates the state of its node. */
+    public CommandRunner watching(CommandRunner shells) {
+        return new CommandRunner() {
+
+            @Override
+            public CommandResult run(Target target, Command command) {
+                CommandResult result = shells.run(target, command);
+                tryToWrite(() -> noteResult(target, result));
+                return result;
+            }
+
+            @Override
+            public void forget(Target target, String id) {
+                shells.forget(target, id);
+            }
+
+            @Override
+            public CommandResult stop(Target target, String idPrefix) {
+                return shells.stop(target, idPrefix);
+            }
+        };
+    }
+
+    /** Marks a silent node as unknown, unless it is known to be off. Silence alone does not prove "off". */
+    private void noteResult(Target target, CommandResult result) {
+        Instant now = clock.instant();
+        if (NodePresence.of(result) != NodePresence.UP) {
+            answered.remove(target);
+            change(UPDATE + " and presence <> 'DOWN'", target, NodePresence.UNKNOWN, now);
+            return;
+        }
+        Instant before = answered.get(target);
+        if (before == null || Duration.between(before, now).compareTo(PAUSE) >= 0) {
+            saw(target, NodePresence.UP);
+        }
+    }
+}

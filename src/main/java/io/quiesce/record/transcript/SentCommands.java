@@ -1,0 +1,104 @@
+package io.quiesce.record.transcript;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads back what a run sent to its nodes, for a report about it. Thread-safe. */
+@Component
+public final class SentCommands {
+
+    /** How much of an output is read. Reports shorten it further, to its beginning and end. */
+    private static final int KEPT_CHARACTERS = 16_000;
+
+    private static final String SELECT =
+            """
+            select c.no, c.node, c.line, c.sent_at, c.outcome, c.exit_code, coalesce(c.detail, '') as detail,
+                case when o.repeats is null then coalesce(substring(o.text from 1 for %1$s), '') else o.text end as printed,
+                b.text as repeated, coalesce(substring(e.text from 1 for %1$s), '') as complained
+            from command c
+            left join command_output o on o.command_no = c.no and o.stream = 'out'
+            left join command_output b on b.command_no = o.repeats and b.stream = 'out'
+            left join command_output e on e.command_no = c.no and e.stream = 'err'
+            where c.root_id = :root and c.step = :step and c.node in (:nodes)"""
+                    .formatted(KEPT_CHARACTERS);
+
+    private static final String LAST_WORK =
+            """
+            c.work_id = (
+                select w.work_id from command w where w.root_id = :root and w.step = :step order by w.no desc limit 1)""";
+
+    private final JdbcClient jdbc;
+
+    SentCommands(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * One command.
+     *
+     * @param no its place among all commands
+     * @param ended how it ended, in words
+     * @param printed the beginning of what it printed, standard error after standard output
+     */
+    public record Sent(long no, Instant at, String node, String line, String ended, String printed) {}
+
+    /** Returns the commands of a step's latest piece of work, the latest first. */
+    public List<Sent> ofLastWork(String runId, String step, Collection<String> nodes, int atMost) {
+        return commands(runId, step, nodes, LAST_WORK, atMost);
+    }
+
+    /** Returns the acts from all executions of a step, the latest first. */
+    public List<Sent> acts(String runId, String step, Collection<String> nodes, int atMost) {
+        return commands(runId, step, nodes, "c.kind = 'act'", atMost);
+    }
+
+    private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int atMost) {
+        return nodes.isEmpty()
+                ? List.of()
+                : jdbc.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
+                        .param("root", runId)
+                        .param("step", step)
+                        .param("nodes", List.copyOf(nodes))
+                        .query(SentCommands::command)
+                        .list();
+    }
+
+    private static Sent command(ResultSet row, int index) throws SQLException {
+        String printed = Stream.of(standardOutput(row), row.getString("complained"))
+                .filter(text -> !text.isBlank())
+                .map(String::stripTrailing)
+                .collect(Collectors.joining("\n"));
+        return new Sent(
+                row.getLong("no"),
+                row.getObject("sent_at", OffsetDateTime.class).toInstant(),
+                row.getString("node"),
+                row.getString("line"),
+                ending(row),
+                printed);
+    }
+
+    private static String standardOutput(ResultSet row) throws SQLException {
+        String text = row.getString("printed");
+        String repeated = row.getString("repeated");
+        String whole = repeated == null ? text : Repetition.whole(text, repeated);
+        return whole.substring(0, Math.min(whole.length(), KEPT_CHARACTERS));
+    }
+
+    private static String ending(ResultSet row) throws SQLException {
+        String outcome = row.getString("outcome");
+        if (outcome == null) {
+            return "how it ended is not known";
+        }
+        return outcome.equals("exited")
+                ? "exit code " + row.getInt("exit_code")
+                : outcome + ", " + row.getString("detail");
+    }
+}

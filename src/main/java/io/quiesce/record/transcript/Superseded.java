@@ -1,0 +1,11 @@
+package io.quiesce.record.transcript;
+
+/** Thrown when a piece of work writes after another engine has taken it over. Its results are obsolete. */
+public final class Superseded extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    Superseded() {
+        super("the piece of work is another engine's by now, so it writes nothing any more");
+    }
+}

@@ -1,0 +1,174 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.secrets.MaskedResults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
+ *
+ * <p>Callers pass short ids. A repeated read or power request gets a numeric suffix. An act keeps its id, so the node
+ * runs it only once until {@link #forgetActs} is called. A full id stays as it is, and attaches to the act of an
+ * earlier piece of work.
+ */
+public final class TranscribingRunner implements CommandRunner {
+
+    private final CommandRunner wire;
+    private final Transcript transcript;
+    private final Origin origin;
+    private final Map<String, Integer> timesSent = new ConcurrentHashMap<>();
+    private final BooleanSupplier maySend;
+    private volatile boolean cancelled;
+
+    TranscribingRunner(CommandRunner wire, Transcript transcript, Origin origin, BooleanSupplier maySend) {
+        this.wire = wire;
+        this.transcript = transcript;
+        this.origin = origin;
+        this.maySend = maySend;
+    }
+
+    /** Retries a read once, immediately, if the connection breaks. Repeating a read is harmless. */
+    @Override
+    public CommandResult run(Target target, Command command) {
+        CommandResult result = send(target, command);
+        return command.kind() == Command.Kind.READ && connectionBroke(result) ? send(target, command) : result;
+    }
+
+    private static boolean connectionBroke(CommandResult result) {
+        return result instanceof CommandResult.ConnectionLost
+                || (result instanceof NotStarted notStarted && notStarted.reason() == Reason.BROKEN);
+    }
+
+    private CommandResult send(Target target, Command command) {
+        if (cancelled || Thread.currentThread().isInterrupted()) {
+            return cancellation();
+        }
+        Command named = command.withId(id(target, command));
+        return sendWithLine(target, named, null, () -> wire.run(target, named));
+    }
+
+    private String id(Target target, Command command) {
+        if (command.id().startsWith(Origin.runPrefix(origin.runId()))) {
+            return command.id();
+        }
+        String id = origin.prefix(target.node()) + command.id();
+        if (command.kind().isAct()) {
+            return id;
+        }
+        int turn = timesSent.merge(id, 1, Integer::sum);
+        return turn == 1 ? id : id + "." + turn;
+    }
+
+    /** Makes {@link #run} refuse further commands on all threads. Commands already sent keep running. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    /**
+     * Lets the nodes remove the files of this work's acts, including acts from earlier rounds or from a dead engine.
+     * Call it after the outcome of the whole piece of work is stored.
+     */
+    public void forgetActs() {
+        transcript.acts(origin.runId(), origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
+    }
+
+    /**
+     * Stops the acts that cancelled steps of this run may still be running. The next step would collide with them.
+     *
+     * @param alreadyTried the ids of acts to skip, because a stop was already tried; this method adds the ids it tries
+     * @return the nodes where an act may still be running, because the stop failed or left processes
+     */
+    public Set<Target> endOvertaken(Set<String> alreadyTried, FanOut everywhere) {
+        Map<Target, List<String>> acts = new LinkedHashMap<>();
+        for (Transcript.ActOnNode act : transcript.overtakenActs(origin.runId())) {
+            if (alreadyTried.add(act.id())) {
+                acts.computeIfAbsent(act.target(), node -> new ArrayList<>()).add(act.id());
+            }
+        }
+        if (acts.isEmpty()) {
+            return Set.of();
+        }
+        try {
+            return stopAll(acts, everywhere);
+        } catch (RuntimeException | Error e) {
+            // for example a database outage: the repeated step must try these acts again
+            acts.values().forEach(alreadyTried::removeAll);
+            throw e;
+        }
+    }
+
+    private Set<Target> stopAll(Map<Target, List<String>> acts, FanOut everywhere) {
+        Set<Target> stillBusy = new LinkedHashSet<>();
+        everywhere
+                .over(acts.keySet(), node -> stopEach(node, acts.getOrDefault(node, List.of())))
+                .forEach((node, stopped) -> {
+                    if (!stopped.equals(acts.get(node))) {
+                        stillBusy.add(node);
+                    }
+                    transcript.markRemoved(stopped);
+                });
+        return stillBusy;
+    }
+
+    /** Returns the ids of the acts of which no process is left. */
+    private List<String> stopEach(Target node, List<String> ids) {
+        return ids.stream().filter(id -> nothingIsLeft(stop(node, id))).toList();
+    }
+
+    /** An act is forgotten with the piece of work it belongs to; see {@link #forgetActs}. */
+    @Override
+    public void forget(Target target, String id) {
+        wire.forget(target, origin.prefix(target.node()) + id);
+    }
+
+    @Override
+    public CommandResult stop(Target target, String idPrefix) {
+        Command asLine = Command.read("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
+        CommandResult result = sendWithLine(target, asLine, idPrefix, () -> wire.stop(target, idPrefix));
+        if (idPrefix.equals(Origin.runPrefix(origin.runId())) && nothingIsLeft(result)) {
+            transcript.markRemoved(origin.runId(), target);
+        }
+        return result;
+    }
+
+    private static boolean nothingIsLeft(CommandResult result) {
+        if (!(result instanceof CommandResult.Exited exited) || !exited.ok()) {
+            return false;
+        }
+        List<String> lines = exited.out().lines();
+        return !lines.isEmpty() && lines.get(lines.size() - 1).strip().equals(Transcript.NOTHING_LEFT);
+    }
+
+    private CommandResult sendWithLine(
+            Target target, Command command, @Nullable String stopPrefix, Supplier<CommandResult> sending) {
+        OptionalLong number = transcript.recordSending(origin, target, command, stopPrefix, maySend);
+        if (number.isEmpty()) {
+            cancel();
+            return cancellation();
+        }
+        CommandResult result = sending.get();
+        transcript.recordEnd(origin, target, command, number.getAsLong(), MaskedResults.whole(result));
+        return result;
+    }
+
+    private static CommandResult cancellation() {
+        return new NotStarted(Reason.CANCELLED, "the step was ended, or is another engine's, before this was sent");
+    }
+}

@@ -1,0 +1,495 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.audit.AuditEvent;
+import io.quiesce.record.audit.AuditLog;
+import io.quiesce.record.transcript.decisions.Answer;
+import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.ListedObject;
+import io.quiesce.record.transcript.decisions.ObjectLists;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.decisions.RecordedDecision;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Writes the evidence of runs. Thread-safe. Commands and samples are committed at once, in a transaction of their own.
+ * Decisions and notes commit or roll back with the caller's transaction.
+ */
+@Component
+public final class Transcript {
+
+    /** The last line of a stop's output, if nothing is left. */
+    static final String NOTHING_LEFT = "0";
+
+    /** Matches acts whose end is unknown. An earlier exit of the same id does not count: the act was restarted. */
+    private static final String END_UNKNOWN =
+            """
+            (c.outcome is null or c.outcome in ('timed out', 'connection lost'))
+            and not exists (
+                select 1 from command e
+                where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
+
+    /** Matches acts that are no open change. One that is stays untouched until a probe has seen it end. */
+    private static final String NOT_LEFT_RUNNING =
+            "not exists (select 1 from open_change oc where oc.name = c.command_id and oc.closed_at is null)";
+
+    /** Matches acts that no later try needs: none waits for them now, and none may still come to collect them. */
+    private static final String NOT_HELD =
+            """
+            %s and not exists (
+                select 1 from command h left join work hw on hw.id = h.work_id
+                where h.command_id = c.command_id
+                  and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
+                    or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
+                    .formatted(NOT_LEFT_RUNNING);
+
+    private static final int MAX_TEXT = 4000;
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate atOnce;
+    private final Clock clock;
+    private final RunWords words;
+    private final LastAnswers answers = new LastAnswers();
+    private final Fence fence;
+    private final ScriptTexts scripts;
+    private final AuditLog audit;
+
+    public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
+        this.jdbc = jdbc;
+        this.atOnce = new TransactionTemplate(transactions);
+        this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.clock = clock;
+        this.words = new RunWords(jdbc);
+        this.fence = new Fence(transactions);
+        this.scripts = new ScriptTexts(jdbc, atOnce);
+        this.audit = audit;
+    }
+
+    /**
+     * Indexes the reason and the node of a new run for the search, in the caller's transaction.
+     *
+     * @param node the node that the run is about; empty if it is about the whole cluster
+     */
+    public void indexStart(String runId, List<String> nodes, String reason) {
+        Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
+        nodes.stream().map(Words::node).forEach(searchWords::add);
+        words.keep(runId, searchWords);
+    }
+
+    /**
+     * A runner that writes a line before each command is sent and its outcome after it; see {@link TranscribingRunner}.
+     *
+     * @param maySend asks the database, before each line, whether this piece of work may still send anything
+     */
+    public TranscribingRunner runner(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
+        return new TranscribingRunner(wire, this, origin, maySend);
+    }
+
+    /**
+     * Runs a piece of work on this thread. Its calls to {@link #write} succeed only while this engine owns the work.
+     *
+     * @param stillOurs asks the database whether this engine still owns the work
+     * @throws Superseded if the work writes after another engine has taken it over
+     */
+    public <T> T within(BooleanSupplier stillOurs, Supplier<T> work) {
+        return fence.within(stillOurs, work);
+    }
+
+    /**
+     * Changes a run's stored data, in the caller's transaction if there is one. Every write of a step must go through
+     * this method, whatever the table.
+     *
+     * @throws Superseded if another engine has taken over this thread's piece of work; the change is rolled back
+     */
+    public void write(Runnable change) {
+        fence.write(change);
+    }
+
+    /**
+     * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
+     * no longer send. The caller must not send the command then, nor if this method throws.
+     *
+     * @param stopPrefix the start of the ids of the acts to stop; null unless the command is a stop
+     */
+    OptionalLong recordSending(
+            Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
+        String script =
+                command.script().map(call -> scripts.keep(call.script(), now())).orElse(null);
+        OptionalLong line = atOnce.execute(status -> {
+            if (!maySend.getAsBoolean()) {
+                return OptionalLong.empty();
+            }
+            long number = insertLine(origin, target, command, stopPrefix, script);
+            CommandWords.queue(jdbc, number);
+            HostChanges.of(jdbc, origin, target, command, number, stopPrefix != null)
+                    .ifPresent(audit::record);
+            return OptionalLong.of(number);
+        });
+        return Objects.requireNonNull(line, "a transcript line was not written");
+    }
+
+    private long insertLine(
+            Origin origin, Target target, Command command, @Nullable String stopPrefix, @Nullable String script) {
+        String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
+        GeneratedKeyHolder key = new GeneratedKeyHolder();
+        String sql =
+                """
+                insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
+                    input, kept, sent_at, stop_prefix, script_sha256, sentence)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
+                .params(command.id(), origin.runId(), origin.workId(), origin.step(), origin.person())
+                .params(target.cluster(), target.node(), kind, command.line(), command.input())
+                .params(command.kind() == Command.Kind.ACT, now())
+                .param(stopPrefix)
+                .param(script)
+                .param(command.script().map(call -> call.script().sentence()).orElse(null))
+                .update(key, "no");
+        Number number = key.getKey();
+        if (number == null) {
+            throw new IllegalStateException("the database gave no number to the transcript line of " + command.id());
+        }
+        return number.longValue();
+    }
+
+    /** A command line that a step has sent, and the id of its task. */
+    public record ActLine(String task, String line) {}
+
+    /** Returns the distinct command lines of a run's acts that may have reached a node. */
+    public Set<ActLine> actLines(String runId) {
+        String sql =
+                """
+                select distinct step as task, line from command
+                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
+        return jdbc.sql(sql).param(runId).query(ActLine.class).set();
+    }
+
+    /** An act whose files a node may still keep. */
+    public record ActOnNode(Target target, String id) {}
+
+    /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
+    List<ActOnNode> acts(String runId, String workId) {
+        String sql =
+                """
+                select distinct cluster, node, command_id from command c
+                where root_id = ? and work_id = ? and kind = 'act'
+                  and (outcome is null or outcome <> 'not started') and %s"""
+                        .formatted(NOT_HELD);
+        return jdbc.sql(sql).params(runId, workId).query(Transcript::act).list();
+    }
+
+    /**
+     * Returns the acts whose files the nodes may remove, because their step had ended by {@code over}. For a cancelled
+     * step, only acts that exited are included. The run's clean-up handles the others.
+     */
+    public List<ActOnNode> forgettableActs(Instant over) {
+        return forgettableActs("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
+    }
+
+    /** Like {@link #forgettableActs(Instant)}, but for one run and regardless of when its steps ended. */
+    public List<ActOnNode> forgettableActs(String runId) {
+        return forgettableActs("w.root_id = ?", runId);
+    }
+
+    private List<ActOnNode> forgettableActs(String condition, Object value) {
+        String sql =
+                """
+                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                where c.kept = true and %s and %s
+                  and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
+                    or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED'
+                     or exists (select 1 from open_change ended where ended.name = c.command_id))"""
+                        .formatted(condition, NOT_HELD);
+        return jdbc.sql(sql).param(value).query(Transcript::act).list();
+    }
+
+    /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
+    List<ActOnNode> overtakenActs(String runId) {
+        String sql =
+                """
+                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s and %s
+                order by c.cluster, c.node, c.command_id"""
+                        .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
+        return jdbc.sql(sql).param(runId).query(Transcript::act).list();
+    }
+
+    /** Records that the nodes no longer keep files of these acts. */
+    public void markRemoved(Collection<String> ids) {
+        if (!ids.isEmpty()) {
+            String sql = "update command set kept = false where kept = true and command_id in (:ids)";
+            atOnce.executeWithoutResult(
+                    status -> jdbc.sql(sql).param("ids", ids).update());
+        }
+    }
+
+    /** Records that a node no longer keeps files of any act of this run. */
+    void markRemoved(String runId, Target target) {
+        String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
+        atOnce.executeWithoutResult(status -> update(sql, runId, target.cluster(), target.node()));
+    }
+
+    void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
+        CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.runId(), target, command, number);
+        atOnce.executeWithoutResult(status -> {
+            if (result instanceof Exited exited) {
+                end(number, "exited", exited.code(), "");
+                printed.keep(exited.out(), exited.err());
+            } else if (result instanceof NotStarted notStarted) {
+                end(number, "not started", null, notStarted.reason() + ": " + notStarted.why());
+            } else if (result instanceof TimedOut timedOut) {
+                end(number, "timed out", null, timedOutDetail(timedOut));
+                printed.keep(timedOut.out(), timedOut.err());
+            } else if (result instanceof ConnectionLost lost) {
+                end(number, "connection lost", null, lost.why());
+                printed.keep(lost.out(), lost.err());
+            }
+        });
+        printed.remember();
+    }
+
+    private static String timedOutDetail(TimedOut timedOut) {
+        String after = "no answer within " + timedOut.after().toMillis() + " ms";
+        return timedOut.left() < 0 ? after : after + "; " + timedOut.left() + " processes left after the kill";
+    }
+
+    private void end(long number, String outcome, @Nullable Integer code, String detail) {
+        String sql = "update command set ended_at = ?, outcome = ?, exit_code = ?, detail = ? where no = ?";
+        update(sql, now(), outcome, code, cut(detail), number);
+    }
+
+    /** Adds a measurement to a drain of a run. */
+    public void recordSample(String runId, String drain, Sample sample) {
+        String sql =
+                """
+                insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
+                values (?, ?, ?, ?, ?, ?, ?, ?)""";
+        atOnce.executeWithoutResult(status -> write(() -> jdbc.sql(sql)
+                .params(runId, drain, sample.at().atOffset(ZoneOffset.UTC))
+                .params(sample.left(), sample.total(), sample.unit(), sample.rest(), sample.sentence())
+                .update()));
+    }
+
+    /** Replaces a list in the process instance of this piece of work; see {@link ObjectLists}. */
+    public void recordList(String workId, String name, List<ListedObject> objects) {
+        atOnce.executeWithoutResult(
+                status -> write(() -> new ObjectLists(jdbc).replace(workId, name, objects, Instant.now(clock))));
+    }
+
+    /** The measurements of a drain, oldest first; empty before the first one. */
+    public List<Sample> samples(String runId, String drain) {
+        String sql =
+                """
+                select taken_at, remaining, total, unit, rest, sentence from sample
+                where root_id = ? and drain = ? order by no""";
+        return jdbc.sql(sql)
+                .params(runId, drain)
+                .query((row, index) -> new Sample(
+                        row.getObject("taken_at", OffsetDateTime.class).toInstant(),
+                        row.getLong("remaining"),
+                        row.getLong("total"),
+                        row.getString("unit"),
+                        row.getString("rest"),
+                        row.getString("sentence")))
+                .list();
+    }
+
+    /** Records a decision that covers no objects, such as an abort, in the caller's transaction. */
+    public void recordDecision(
+            String runId, String taskId, String task, String person, String choice, String comment, String shown) {
+        AnsweredTask where = new AnsweredTask(runId, runId, taskId, task, Question.CUSTOM);
+        new Decisions(jdbc, clock, audit)
+                .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
+    }
+
+    /** Like {@link #recordDecision}, for a decision about a series that a person makes on the page of the run. */
+    public void recordSteering(
+            String runId, String task, String person, String choice, String comment, UnaryOperator<AuditEvent> about) {
+        AnsweredTask where = new AnsweredTask(runId, runId, "", task, Question.CUSTOM);
+        new Decisions(jdbc, clock, audit)
+                .record(new Answer(where, person, choice, comment, "{}", DecisionScope.NONE, Optional.empty()), about);
+    }
+
+    /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
+    public List<RecordedDecision> lastDecisions(String runId, int atMost) {
+        String sql =
+                """
+                select decided_at as at, task, person, choice, comment_text as comment from decision
+                where root_id = ? order by no desc limit %s"""
+                        .formatted(atMost);
+        return jdbc.sql(sql).param(runId).query(RecordedDecision.class).list();
+    }
+
+    /** Writes down that a sequence flow was taken, in the caller's transaction. */
+    public void recordFlow(String runId, String instanceId, String runbook, String flow) {
+        String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";
+        update(sql, runId, instanceId, runbook, flow, now());
+    }
+
+    /** An irreversible request that a run has sent to a node. */
+    public record PointOfNoReturn(String node, Instant since) {}
+
+    /** Records that the run is about to send an irreversible request to a node. */
+    public void passesPointOfNoReturn(String runId, String node) {
+        write(() -> {
+            clearPointOfNoReturn(runId);
+            update("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", runId, node, now());
+        });
+    }
+
+    /** Clears the point of no return, because the node did not accept the request. */
+    public void clearPointOfNoReturn(String runId) {
+        write(() -> update("delete from point_of_no_return where root_id = ?", runId));
+    }
+
+    /** Empty as long as there is a way back. */
+    public Optional<PointOfNoReturn> pointOfNoReturn(String runId) {
+        String sql = "select node, since from point_of_no_return where root_id = ?";
+        return jdbc.sql(sql).param(runId).query(PointOfNoReturn.class).optional();
+    }
+
+    /** Adds a sentence to a run, in the caller's transaction if there is one. */
+    public void note(String runId, String text) {
+        String masked = SecretMask.KNOWN.hide(text);
+        write(() -> {
+            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(masked));
+            words.keep(runId, Words.withNumbers(masked));
+        });
+    }
+
+    /**
+     * Like {@link #note(String, String)}, for a person's action. A search for that person then finds the run.
+     *
+     * @param person the login; empty if unknown
+     */
+    public void note(String runId, String person, String text) {
+        note(runId, text);
+        if (!person.isEmpty()) {
+            words.keep(runId, Set.of(Words.person(person)));
+        }
+    }
+
+    /** Returns the nodes that have accepted a power-off request of this piece of work. */
+    public Set<String> acceptedPowerOffs(String workId) {
+        String sql = "select node from command where work_id = ? and kind = 'last_act' and exit_code = 0";
+        return jdbc.sql(sql).param(workId).query(String.class).set();
+    }
+
+    /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
+    public Map<String, Instant> powerOffRequests(String runId) {
+        Map<String, Instant> asked = new TreeMap<>();
+        String sql =
+                """
+                select node, max(sent_at) as latest from command
+                where root_id = ? and kind = 'last_act'
+                  and (outcome is null or outcome <> 'not started')
+                  and (exit_code is null or exit_code = 0) group by node""";
+        jdbc.sql(sql).param(runId).query(row -> {
+            OffsetDateTime latest = row.getObject("latest", OffsetDateTime.class);
+            asked.put(row.getString("node"), latest.toInstant());
+        });
+        return asked;
+    }
+
+    /**
+     * Returns when a step sent its latest act. A repeated act counts from the first time it was sent.
+     *
+     * @param since acts sent before this time are ignored
+     */
+    public Optional<Instant> lastRequest(String runId, String step, Instant since) {
+        String sql =
+                """
+                select max(first) from (
+                    select min(sent_at) as first from command
+                    where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""";
+        return jdbc.sql(sql)
+                .params(runId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
+                .query((row, index) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
+                        .map(OffsetDateTime::toInstant))
+                .single();
+    }
+
+    /** The nodes to which a run has sent anything, each once. */
+    public List<Target> targets(String runId) {
+        String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";
+        return jdbc.sql(sql).params(runId).query(Target.class).list();
+    }
+
+    /**
+     * Returns the nodes where an act of this run may still be running. The act's end is unknown, and no later stop
+     * reported zero processes.
+     */
+    public Set<Target> nodesWithOpenActs(String runId) {
+        return Set.copyOf(jdbc.sql(
+                        """
+                        select distinct cluster, node from command c
+                        where root_id = :root and kind = 'act' and %s
+                          and not exists (
+                            select 1 from command s join command_output o on o.command_no = s.no
+                            where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no
+                              and s.stop_prefix in (c.command_id, :allOfRun)
+                              and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)"""
+                                .formatted(END_UNKNOWN))
+                .param("root", runId)
+                .param("allOfRun", Origin.runPrefix(runId))
+                .param("none", NOTHING_LEFT + "\n")
+                .query(Target.class)
+                .list());
+    }
+
+    private void update(String sql, @Nullable Object... values) {
+        jdbc.sql(sql).params(values).update();
+    }
+
+    private static ActOnNode act(ResultSet row, int index) throws SQLException {
+        return new ActOnNode(new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id"));
+    }
+
+    private OffsetDateTime now() {
+        return Instant.now(clock).atOffset(ZoneOffset.UTC);
+    }
+
+    static String cut(String text) {
+        String storable = storable(text);
+        return storable.length() <= MAX_TEXT ? storable : storable.substring(0, MAX_TEXT - 1) + "…";
+    }
+
+    /** PostgreSQL keeps no zero byte in a text. */
+    static String storable(String text) {
+        return text.replace('\0', '\uFFFD');
+    }
+}

@@ -1,0 +1,45 @@
+package io.quiesce.remote.hosts;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+
+/**
+ * A node's answer to an act. Only a later probe shows whether the act took effect.
+ *
+ * @param accepted whether the program exited with 0
+ * @param lastLine the last line of stderr, or else of stdout, for the operator; empty if the program printed nothing
+ */
+public record ActReceipt(boolean accepted, String lastLine) {
+
+    private static final int KILLED = 128;
+
+    /** Sends an act and takes any exit code for an answer. */
+    public static Reading<ActReceipt> by(CommandRunner runner, Target target, Command act) {
+        return from(runner.run(target, act));
+    }
+
+    /** Takes any exit code for an answer. */
+    public static Reading<ActReceipt> from(CommandResult result) {
+        return Reading.of(result, exited -> new Reading.Read<>(of(exited)));
+    }
+
+    /**
+     * Like {@link #by}, but the result is not read if the program was killed (exit code above 128). The operation that
+     * the program requested may continue without it.
+     */
+    public static Reading<ActReceipt> unlessKilled(CommandRunner runner, Target target, Command act) {
+        return Reading.of(
+                runner.run(target, act),
+                exited -> exited.code() > KILLED
+                        ? new Reading.NotRead<>("the program was killed, " + Reading.endingText(exited), exited)
+                        : new Reading.Read<>(of(exited)));
+    }
+
+    private static ActReceipt of(Exited exited) {
+        return new ActReceipt(exited.ok(), Reading.lastLine(exited));
+    }
+}

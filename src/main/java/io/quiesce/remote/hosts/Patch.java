@@ -1,0 +1,146 @@
+package io.quiesce.remote.hosts;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.RebootSettings;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The commands that patch a node, and that keep the packages of its stack out of the patch. */
+@Sends(value = "dpkg-query -W", source = "dpkg 1.21, dpkg-query(1)", seen = "1.21")
+@Sends(value = "rpm -qa", source = "rpm 4.18, rpm(8)", seen = "4.18")
+public final class Patch {
+
+    private static final Duration POLL = Duration.ofSeconds(30);
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final int NOT_FOUND = 127;
+
+    // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
+    private static final String APPLY =
+            """
+            refresh || exit
+            for round in 1 2 3; do
+              touched=$(would_change) || exit
+              if [ -n "$touched" ]; then
+                echo "nothing more is installed, since the patch would change packages of the stack:" $touched >&2; exit 78
+              fi
+              upgrade; code=$?
+              case $manager$code in zypper102) exit 0 ;; zypper103) ;; *) break ;; esac
+            done
+            exit $code # of the patch
+            """;
+
+    private static final String LIST =
+            """
+            case $(cat /etc/os-release 2>/dev/null) in *rhel*|*fedora*|*centos*|*suse*) ;; *)
+              command -v dpkg-query >/dev/null && manager=dpkg ;;
+            esac
+            if [ "$manager" = dpkg ]; then
+              all=$(dpkg-query -W -f '${Package} ${Version} ${Status}\\n') || exit
+              all=$(printf '%s\\n' "$all" | awk '$5 != "config-files" && $5 != "not-installed" { print $1, $2 }')
+            elif command -v rpm >/dev/null; then all=$(rpm -qa --qf '%{NAME} %{VERSION}-%{RELEASE}\\n') || exit
+            fi
+            printf '%s\\n' "$all" | of_stack # with versions
+            """;
+
+    private Patch() {}
+
+    /**
+     * What {@code patch: auto} would do on a node.
+     *
+     * @param manager empty if the node has none that is known
+     * @param touched the packages of the stack that would change or go
+     */
+    public record Preview(Optional<PackageManager> manager, Reading<List<String>> touched) {}
+
+    /**
+     * Returns the change that patches a node. A user's own line runs as it is, in the locale of the host.
+     *
+     * @param packages patterns for the packages of the stack. With {@code auto}, a dry run must show them untouched
+     */
+    public static Command command(String line, List<String> packages, Duration timeout) {
+        Duration poll = Collections.min(List.of(timeout, POLL));
+        Command patch = line.equals(RebootSettings.AUTO)
+                ? Command.act("patch", functions(packages) + APPLY, poll)
+                : Command.act("patch", line, poll).inHostLocale();
+        return patch.describedAs("Patch the host");
+    }
+
+    /** Tries the patch dry, with the package lists that the node has. It fetches none, so that a plan changes nothing. */
+    public static Reading<Preview> preview(Target target, List<String> packages, CommandRunner runner) {
+        String script = functions(packages) + "echo \"$manager\"; would_change\n";
+        return Reading.of(runner.run(target, Command.read("patch-preview", script, DEADLINE)), Patch::readPreview);
+    }
+
+    private static Reading<Preview> readPreview(Exited exited) {
+        List<String> lines = exited.out().lines();
+        Optional<PackageManager> manager = lines.stream().findFirst().flatMap(PackageManager::named);
+        if (manager.isEmpty() && exited.code() != NOT_FOUND) {
+            return new Reading.NotRead<>(Reading.endingText(exited), exited);
+        }
+        return new Reading.Read<>(new Preview(
+                manager,
+                linesOf(exited).map(all -> all.stream().skip(1).distinct().toList())));
+    }
+
+    /** Returns the installed packages that match the patterns, each as its name, a blank and its version. */
+    public static Reading<List<String>> installed(Target target, List<String> packages, CommandRunner runner) {
+        Command list = Command.read("stack-packages", "manager=; all=\n" + filter(packages) + LIST, DEADLINE);
+        return Reading.of(runner.run(target, list), Patch::linesOf);
+    }
+
+    /** Describes each package that differs between two results of {@link #installed}. */
+    public static List<String> differences(Collection<String> before, Collection<String> after) {
+        Map<String, String> old = versions(before);
+        Map<String, String> now = versions(after);
+        return Stream.concat(old.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(old.get(name), now.get(name)))
+                .map(name -> "%s (%s, was %s)"
+                        .formatted(name, now.getOrDefault(name, "removed"), old.getOrDefault(name, "not installed")))
+                .toList();
+    }
+
+    private static Map<String, String> versions(Collection<String> installed) {
+        return installed.stream()
+                .sorted()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(
+                        words -> words[0], words -> words[words.length - 1], (one, other) -> one + " and " + other));
+    }
+
+    private static Reading<List<String>> linesOf(Exited exited) {
+        return exited.ok()
+                ? new Reading.Read<>(exited.out().lines())
+                : new Reading.NotRead<>(Reading.endingText(exited), exited);
+    }
+
+    private static String functions(List<String> packages) {
+        return PackageManager.patchFunctions()
+                + (packages.isEmpty()
+                        ? "would_change() { :; }\n"
+                        : filter(packages)
+                                + "would_change() { all=$(dry_run) && printf '%s\\n' \"$all\" | of_stack; }\n");
+    }
+
+    /** Defines a function that keeps the lines whose first word matches. Only the wildcards stay unquoted. */
+    private static String filter(List<String> packages) {
+        String patterns = packages.stream()
+                .map(pattern -> "'" + pattern.replace("'", "'\\''").replaceAll("[*?]", "'$0'") + "'")
+                .collect(Collectors.joining("|"));
+        return "of_stack() { while read -r line; do case ${line%% *} in '') ;; " + patterns
+                + ") printf '%s\\n' \"$line\" ;; esac; done; }\n";
+    }
+}

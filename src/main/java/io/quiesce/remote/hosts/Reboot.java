@@ -1,0 +1,55 @@
+package io.quiesce.remote.hosts;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Sends;
+import java.time.Duration;
+
+/** The command that reboots a node. */
+@Sends(value = "shutdown -r now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)")
+@Sends(value = "systemctl reboot", source = "systemd 252, systemctl(1)", seen = "252")
+public final class Reboot {
+
+    /** A node that goes down may leave the connection hanging, so the answer is not awaited for long. */
+    private static final Duration REQUEST_POLL = Duration.ofSeconds(1);
+
+    private static final int OTHER_BOOT = 77;
+    /** Exit codes above this are signals, with which the shutdown ends its own command. */
+    private static final int KILLED = 128;
+
+    private Reboot() {}
+
+    /**
+     * Returns the change that reboots this machine out of this boot, and does nothing in any other. So no repetition can
+     * reboot twice, even if the job directory is lost with the boot. It also does nothing beside a {@link Blocker}.
+     */
+    public static Command request(String machineId, String bootId) {
+        if (machineId.isBlank() || bootId.isBlank()) {
+            throw new IllegalArgumentException("a node without a machine id and a boot id is not rebooted");
+        }
+        String script = Identity.READ_ID
+                + Identity.READ_BOOT_ID
+                + """
+                if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit %d; fi
+                %sif ! command -v shutdown >/dev/null; then systemctl reboot; exit; fi
+                shutdown -r now
+                """
+                        .formatted(
+                                CommandLine.quote(machineId),
+                                CommandLine.quote(bootId),
+                                OTHER_BOOT,
+                                BlockerProbe.GUARD);
+        return Command.act("reboot", script, REQUEST_POLL).describedAs("Reboot the host");
+    }
+
+    /** Whether the node has refused the request. One that finds another boot came too late, as the next probe shows. */
+    public static boolean isRefusal(CommandResult result) {
+        return result instanceof Exited exited
+                && !exited.ok()
+                && exited.code() != OTHER_BOOT
+                && !BlockerProbe.hasStopped(exited)
+                && exited.code() <= KILLED;
+    }
+}

@@ -1,0 +1,37 @@
+package io.quiesce.remote.hosts;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.ShellLine;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognises the commands with which a run takes a node down, as far as their words show it. A reboot that is hidden in
+ * a script is not recognised, and costs one question. Pure.
+ */
+public final class RebootCommands {
+
+    private static final Set<String> PROGRAMS = Set.of("reboot", "poweroff", "halt", "shutdown", "kexec");
+
+    private RebootCommands() {}
+
+    public static boolean takesNodeDown(Command command) {
+        return command.kind() == Command.Kind.LAST_ACT || takesNodeDown(command.line());
+    }
+
+    public static boolean takesNodeDown(String line) {
+        try {
+            return ShellLine.of(line).commands().stream().anyMatch(RebootCommands::takesNodeDown);
+        } catch (IllegalArgumentException tooDeep) {
+            return false;
+        }
+    }
+
+    private static boolean takesNodeDown(List<String> words) {
+        String program = words.get(0);
+        Stream<String> verb =
+                words.stream().skip(1).filter(word -> !word.startsWith("-")).limit(1);
+        return program.equals("systemctl") ? verb.anyMatch(PROGRAMS::contains) : PROGRAMS.contains(program);
+    }
+}

@@ -1,0 +1,55 @@
+package io.quiesce.remote.power;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.inventory.PowerControl.WakeOnLan;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HexFormat;
+
+/**
+ * Wakes a node with a wake-on-LAN packet: six 0xFF bytes, then its MAC address sixteen times (AMD's white paper 20213
+ * on the magic packet). The packet is never acknowledged.
+ */
+final class MagicPacket implements PowerDriver {
+
+    private static final int TIMES = 16;
+
+    private final WakeOnLan control;
+
+    MagicPacket(WakeOnLan control) {
+        this.control = control;
+    }
+
+    @Override
+    public CommandResult ask(PowerRequest request, String id, Duration limit) {
+        return switch (request) {
+            case STATE, UUID ->
+                PowerRequestFailed.refused("wake-on-lan cannot be read").result();
+            case ON -> send();
+            case FORCE_OFF ->
+                PowerRequestFailed.refused("wake-on-lan only switches on").result();
+        };
+    }
+
+    private CommandResult send() {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.setBroadcast(true);
+            byte[] packet = packet(control.mac());
+            InetAddress everybody = InetAddress.getByName(control.broadcast());
+            socket.send(new DatagramPacket(packet, packet.length, everybody, control.port()));
+            return PowerWord.SENT.answer();
+        } catch (IOException e) {
+            String cause = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+            String why = "no magic packet could be sent to %s: %s".formatted(control.broadcast(), cause);
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, why).result();
+        }
+    }
+
+    static byte[] packet(String mac) {
+        return HexFormat.of().parseHex("ffffffffffff" + mac.replace(":", "").repeat(TIMES));
+    }
+}

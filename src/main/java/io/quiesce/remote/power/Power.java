@@ -1,0 +1,119 @@
+package io.quiesce.remote.power;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.power.PowerState.PowerUnknown;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Switches nodes on and off through their power controls, and reads their power state. As thread-safe as its runner.
+ *
+ * <p>Every request is a command with a line in the transcript. Read the state before switching: a request for the
+ * current state changes nothing, and some controllers refuse it. Read the state afterwards too, because
+ * {@link Switched.SwitchAccepted} does not prove that the node was switched.
+ */
+public final class Power {
+
+    // ipmitool gives up on a controller that is not there after 20 s
+    private static final Duration READ_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration SWITCH_DEADLINE = Duration.ofSeconds(60);
+
+    private final CommandRunner runner;
+
+    public Power(CommandRunner runner) {
+        this.runner = runner;
+    }
+
+    /** Whether the command asks a BMC to change the power state. An unknown request counts as a change. */
+    public static boolean isChange(Command command) {
+        return command.kind() == Command.Kind.POWER
+                && PowerRequest.of(command.line()).filter(PowerRequest::isRead).isEmpty();
+    }
+
+    /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable control. */
+    public PowerState read(Target target) {
+        return state(run(target, PowerRequest.STATE));
+    }
+
+    /**
+     * Reads the UUID of the machine that a node's power control belongs to. Returns empty on any failure, and if the
+     * control reports no UUID or a placeholder.
+     */
+    public Optional<SystemUuid> uuid(Target target) {
+        CommandResult result = run(target, PowerRequest.UUID);
+        return result instanceof Exited exited && exited.ok()
+                ? SystemUuid.in(exited.out().text())
+                : Optional.empty();
+    }
+
+    public Switched on(Target target) {
+        return switched(run(target, PowerRequest.ON));
+    }
+
+    /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
+    public Switched forceOff(Target target) {
+        return switched(run(target, PowerRequest.FORCE_OFF));
+    }
+
+    private CommandResult run(Target target, PowerRequest request) {
+        Duration limit = request.isRead() ? READ_DEADLINE : SWITCH_DEADLINE;
+        return runner.run(target, Command.power(request.id(), request.line(), limit));
+    }
+
+    static PowerState state(CommandResult result) {
+        if (result instanceof Exited exited && exited.ok()) {
+            Optional<PowerState> state = PowerWord.in(exited.out()).flatMap(PowerWord::state);
+            return state.orElseGet(() -> new PowerUnknown(unexpectedAnswer(
+                    exited, PowerWord.ON, PowerWord.OFF, PowerWord.POWERING_ON, PowerWord.POWERING_OFF)));
+        }
+        return new PowerUnknown(reason(result), PowerRequestFailed.isLoginRefused(result));
+    }
+
+    static Switched switched(CommandResult result) {
+        if (result instanceof Exited exited && exited.ok()) {
+            boolean taken = PowerWord.in(exited.out())
+                    .filter(word -> word == PowerWord.ACCEPTED || word == PowerWord.SENT)
+                    .isPresent();
+            return taken
+                    ? new Switched.SwitchAccepted()
+                    : new Switched.Unclear(unexpectedAnswer(exited, PowerWord.ACCEPTED, PowerWord.SENT));
+        }
+        if (result instanceof Exited) {
+            return new Switched.SwitchRefused(reason(result));
+        }
+        return result instanceof NotStarted
+                ? new Switched.NotSent(reason(result))
+                : new Switched.Unclear(reason(result));
+    }
+
+    private static String unexpectedAnswer(Exited exited, PowerWord... expected) {
+        return "the power control said '%s', expected %s"
+                .formatted(ControllerExcerpt.of(exited.out().text()), PowerWord.listed(expected));
+    }
+
+    private static String reason(CommandResult result) {
+        if (result instanceof NotStarted notStarted) {
+            return notStarted.why();
+        }
+        if (result instanceof ConnectionLost lost) {
+            return lost.why();
+        }
+        if (result instanceof TimedOut timedOut) {
+            return textOr(timedOut.err(), "no answer within " + timedOut.after().toSeconds() + " s");
+        }
+        Exited exited = (Exited) result;
+        return textOr(exited.err(), "exit code " + exited.code());
+    }
+
+    private static String textOr(Output err, String otherwise) {
+        return err.text().isBlank() ? otherwise : err.text().strip();
+    }
+}

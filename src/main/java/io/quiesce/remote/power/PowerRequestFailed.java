@@ -1,0 +1,80 @@
+package io.quiesce.remote.power;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.Output;
+import java.time.Duration;
+
+/**
+ * A failed request to a power control. The result tells whether the request may still have taken effect. The message is
+ * shown to the operator: one clause without a full stop. Never leaves the package.
+ */
+final class PowerRequestFailed extends Exception {
+
+    private static final long serialVersionUID = 1L;
+    private static final int REFUSED = 1;
+    private static final int LOGIN_REFUSED = 2;
+
+    private final transient CommandResult result;
+
+    private PowerRequestFailed(String why, CommandResult result) {
+        super(why);
+        this.result = result;
+    }
+
+    /** The control was not reached, or not asked. */
+    static PowerRequestFailed notSent(Reason reason, String why) {
+        return new PowerRequestFailed(why, new NotStarted(reason, why));
+    }
+
+    /** Not sent, because this engine stalled or lost the database, and another engine may have taken over. */
+    static PowerRequestFailed overtaken() {
+        return notSent(
+                Reason.BROKEN,
+                "not sent, since another engine may be at it by now: this one stood still or cannot reach the database");
+    }
+
+    /** The control answered and did nothing, or the server that answered cannot be trusted as the control. */
+    static PowerRequestFailed refused(String why) {
+        return new PowerRequestFailed(why, new Exited(REFUSED, Output.EMPTY, Output.of(why)));
+    }
+
+    /** The control did not let us in, and did nothing. */
+    static PowerRequestFailed loginRefused(String why) {
+        return new PowerRequestFailed(why, new Exited(LOGIN_REFUSED, Output.EMPTY, Output.of(why)));
+    }
+
+    /** Whether the login failed: the control or the management host refused it, or the password is unavailable. */
+    static boolean isLoginRefused(CommandResult result) {
+        return (result instanceof Exited exited && exited.code() == LOGIN_REFUSED)
+                || (result instanceof NotStarted notStarted && notStarted.reason() == Reason.LOGIN_REFUSED);
+    }
+
+    /** There was no answer in time. */
+    static PowerRequestFailed late(Duration after, String why) {
+        return new PowerRequestFailed(why, new TimedOut(after, Output.EMPTY, Output.of(why), -1));
+    }
+
+    /** The effect is unknown: the connection broke, or the response was not understood. */
+    static PowerRequestFailed unclear(String why) {
+        return new PowerRequestFailed(why, new ConnectionLost(why, Output.EMPTY, Output.EMPTY));
+    }
+
+    /** Converts the failure of a query that precedes an act. The act was not sent, so its effect is not in doubt. */
+    PowerRequestFailed beforeTheAct() {
+        String why = String.valueOf(getMessage());
+        if (result instanceof TimedOut) {
+            boolean stopped = Thread.currentThread().isInterrupted();
+            return notSent(stopped ? Reason.CANCELLED : Reason.UNREACHABLE, why);
+        }
+        return result instanceof ConnectionLost ? notSent(Reason.BROKEN, why) : this;
+    }
+
+    CommandResult result() {
+        return result;
+    }
+}

@@ -1,0 +1,54 @@
+package io.quiesce.remote.secrets;
+
+import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.Output;
+
+/** Masks the known secrets in the result of a command. */
+public final class MaskedResults {
+
+    private MaskedResults() {}
+
+    public static CommandResult whole(CommandResult result) {
+        return masked(result, true);
+    }
+
+    /** Leaves the standard output of a command that has exited, for a parser. */
+    static CommandResult exceptAnswer(CommandResult result) {
+        return masked(result, false);
+    }
+
+    private static CommandResult masked(CommandResult result, boolean withAnswer) {
+        if (result instanceof Exited exited) {
+            Output out = withAnswer ? masked(exited.out(), false) : exited.out();
+            return new Exited(exited.code(), out, masked(exited.err(), false));
+        }
+        if (result instanceof TimedOut late) {
+            return new TimedOut(late.after(), masked(late.out(), true), masked(late.err(), true), late.left());
+        }
+        if (result instanceof ConnectionLost lost) {
+            return new ConnectionLost(
+                    SecretMask.KNOWN.hide(lost.why()),
+                    masked(lost.out(), true),
+                    masked(lost.err(), true),
+                    lost.hasEnded());
+        }
+        NotStarted unsent = (NotStarted) result;
+        return new NotStarted(unsent.reason(), SecretMask.KNOWN.hide(unsent.why()));
+    }
+
+    /** Drops the digest of the original, with which a guess could be confirmed. */
+    private static Output masked(Output output, boolean brokeOff) {
+        String text = brokeOff || output.truncated()
+                ? SecretMask.KNOWN.hideInCut(output.text())
+                : SecretMask.KNOWN.hide(output.text());
+        if (text.equals(output.text())) {
+            return output;
+        }
+        return output.truncated() ? new Output(text, output.bytes(), "", true) : Output.of(text);
+    }
+}

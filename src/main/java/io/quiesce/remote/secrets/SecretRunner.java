@@ -1,0 +1,139 @@
+package io.quiesce.remote.secrets;
+
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.CommandSecrets;
+import io.quiesce.core.command.ScriptCall;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.SecretSource;
+import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Gives a user's command the secrets that it names, and masks what comes back. Thread-safe.
+ *
+ * <p>The standard output of Quiesce's own commands stays as it is, because a volume or a service may have the same name
+ * as a password. The transcript masks its copy.
+ */
+public final class SecretRunner implements CommandRunner {
+
+    /** How long a cluster's first command waits for secrets that it does not need. */
+    private static final Duration FIRST_WAIT = Duration.ofSeconds(2);
+
+    /** Four digits tell a changed value, and are too few to confirm a guess. */
+    private static final int TAG_DIGITS = 4;
+
+    private static final ThreadFactory LEARNERS = DaemonThreads.named("quiesce-secret");
+
+    private final CommandRunner shells;
+    private final Inventory inventory;
+    private final SecretFetcher fetcher;
+    private final Map<SecretSource, CompletableFuture<Boolean>> firstFetches = new ConcurrentHashMap<>();
+    private final Map<SecretSource, Set<String>> seen = new ConcurrentHashMap<>();
+
+    public SecretRunner(CommandRunner shells, Inventory inventory, SecretFetcher fetcher) {
+        this.shells = shells;
+        this.inventory = inventory;
+        this.fetcher = fetcher;
+    }
+
+    @Override
+    public CommandResult run(Target target, Command command) {
+        Map<String, SecretSource> sources =
+                inventory.cluster(target.cluster()).map(Cluster::secrets).orElse(Map.of());
+        learn(sources.values());
+        Map<String, String> values = new HashMap<>();
+        Optional<String> missing = Optional.empty();
+        for (String name : needed(command)) {
+            try {
+                values.put(name, fetch(SecretFetcher.source(sources, name)));
+            } catch (SecretUnavailable e) {
+                String why = "the secret %s cannot be had: %s".formatted(name, e.why());
+                if (e.fault() == Fault.INTERRUPTED) {
+                    return new NotStarted(Reason.CANCELLED, why);
+                }
+                if (!command.kind().isAct()) {
+                    return new NotStarted(Reason.NO_SECRET, why);
+                }
+                missing = Optional.of(why);
+                values.clear();
+                break;
+            }
+        }
+        List<String> maskable = sources.values().stream()
+                .filter(any -> command.kind().isAct())
+                .flatMap(source -> seen.getOrDefault(source, Set.of()).stream())
+                .toList();
+        CommandSecrets secrets =
+                new CommandSecrets(values, tags(command, values.values()), tags(command, maskable), missing);
+        CommandResult result = shells.run(target, command.withSecrets(secrets));
+        return command.byUser() ? MaskedResults.whole(result) : MaskedResults.exceptAnswer(result);
+    }
+
+    private static Set<String> needed(Command command) {
+        return command.byUser()
+                ? CommandSecrets.namesIn(command.line(), command.script().map(ScriptCall::script))
+                : Set.of();
+    }
+
+    private String fetch(SecretSource source) throws SecretUnavailable {
+        String value = fetcher.whole(source);
+        seen.computeIfAbsent(source, any -> ConcurrentHashMap.newKeySet()).add(value);
+        return value;
+    }
+
+    /** Tries each secret once, because a host may print one that an earlier run or another engine has given to it. */
+    private void learn(Collection<SecretSource> sources) {
+        sources.stream()
+                .map(source -> firstFetches.computeIfAbsent(source, any -> CompletableFuture.supplyAsync(
+                                () -> isThere(source),
+                                task -> LEARNERS.newThread(task).start())
+                        .exceptionally(broken -> false)
+                        .completeOnTimeout(false, FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS)))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private boolean isThere(SecretSource source) {
+        try {
+            fetch(source);
+            return true;
+        } catch (SecretUnavailable e) {
+            return false; // reported when a command needs it
+        }
+    }
+
+    private static Set<String> tags(Command command, Collection<String> values) {
+        return values.stream()
+                .map(value -> Sha256.of(command.id() + "\n" + value).substring(0, TAG_DIGITS))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void forget(Target target, String id) {
+        shells.forget(target, id);
+    }
+
+    @Override
+    public CommandResult stop(Target target, String idPrefix) {
+        return shells.stop(target, idPrefix);
+    }
+}

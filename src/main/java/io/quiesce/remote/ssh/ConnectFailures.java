@@ -1,0 +1,126 @@
+package io.quiesce.remote.ssh;
+
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.remote.ssh.auth.HostKeyCheck;
+import io.quiesce.remote.ssh.auth.LoginRefused;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.common.DisconnectReason;
+import net.schmizz.sshj.common.SSHException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out from the exceptions of sshj why a connection failed. */
+final class ConnectFailures {
+
+    private static final Logger log = LoggerFactory.getLogger(Connector.class);
+
+    private ConnectFailures() {}
+
+    static NotConnected explain(
+            Endpoint endpoint, SSHClient client, HostKeyCheck hostKey, boolean givenUp, IOException e)
+            throws InterruptedException {
+        NotStarted refusal = hostKey.refusal();
+        if (refusal != null) {
+            if (refusal.reason() == Reason.HOST_KEY_CHANGED) {
+                log.warn("{}", refusal.why());
+            }
+            return new NotConnected(refusal, hostKey.unknown(endpoint.isJumpHost()), e);
+        }
+        if (e instanceof LoginRefused) {
+            String why = "%s did not let '%s' in: %s".formatted(endpoint, endpoint.user(), message(e));
+            return new NotConnected(Reason.LOGIN_REFUSED, why, e);
+        }
+        throwIfInterrupt(e);
+        Reason reason = reason(client, givenUp, e);
+        String what =
+                switch (reason) {
+                    case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
+                    case LOGIN_REFUSED -> "%s did not let '" + endpoint.user().replace("%", "%%") + "' in";
+                    case UNREACHABLE -> "%s cannot be reached";
+                    case SILENT -> "%s accepts connections and then says nothing";
+                    case NO_WAY -> "%s cannot be asked, for its name is not known here";
+                    default -> "the connection to %s broke before the login was complete";
+                };
+        return new NotConnected(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);
+    }
+
+    private static Reason reason(SSHClient client, boolean givenUp, IOException e) {
+        if (e instanceof SSHException ssh
+                && ssh.getDisconnectReason() == DisconnectReason.NO_MORE_AUTH_METHODS_AVAILABLE) {
+            return Reason.LOGIN_REFUSED;
+        }
+        Reason ofNetwork = networkReason(client, e);
+        if (ofNetwork != null) {
+            return ofNetwork;
+        }
+        if (givenUp && isAccepted(client)) {
+            return Reason.SILENT;
+        }
+        return Reason.BROKEN;
+    }
+
+    private static @Nullable Reason networkReason(SSHClient client, IOException e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SocketTimeoutException) {
+                return isAccepted(client) ? Reason.SILENT : Reason.UNREACHABLE;
+            }
+            if (cause instanceof NoRouteToHostException) {
+                return Reason.UNREACHABLE;
+            }
+            if (cause instanceof UnknownHostException) {
+                // DNS may be down, which says nothing about the host
+                return Reason.NO_WAY;
+            }
+            if (cause instanceof TimeoutException) {
+                return Reason.SILENT;
+            }
+            if (cause instanceof ConnectException) {
+                String message = message(cause).toLowerCase(Locale.ROOT);
+                return message.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
+            }
+        }
+        return null;
+    }
+
+    /** Whether the peer accepted the TCP connection. Always true for a tunnel, which has no socket of its own. */
+    private static boolean isAccepted(SSHClient client) {
+        Socket socket = client.getSocket();
+        return socket == null || socket.isConnected();
+    }
+
+    /** Whether the failure was caused by an interrupt of the waiting thread. */
+    static boolean isInterrupt(Throwable e) {
+        return causes(e)
+                .anyMatch(cause -> cause instanceof InterruptedException
+                        || (cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException)));
+    }
+
+    static Stream<Throwable> causes(Throwable e) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause);
+    }
+
+    static void throwIfInterrupt(Exception e) throws InterruptedException {
+        if (isInterrupt(e)) {
+            throw (InterruptedException) new InterruptedException().initCause(e);
+        }
+    }
+
+    /** Returns the exception's message, or its class name if it has no message. */
+    static String message(Throwable e) {
+        String message = e.getMessage();
+        return message == null || message.isBlank() ? e.getClass().getSimpleName() : message;
+    }
+}

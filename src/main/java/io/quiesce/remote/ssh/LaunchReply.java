@@ -1,0 +1,107 @@
+package io.quiesce.remote.ssh;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.command.Output;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The parsed reply of an act's launch script. */
+sealed interface LaunchReply {
+
+    /**
+     * The act ended with this code and left these streams.
+     *
+     * @param tags those of the secrets with which it was started
+     */
+    record ActExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
+
+        ActExited(int code, Output out, Output err) {
+            this(code, out, err, List.of());
+        }
+    }
+
+    /** The launch was only to attach, and the act has not been started. */
+    record ActAbsent() implements LaunchReply {}
+
+    /** The act was started, by this call or an earlier one, and its end was not seen. */
+    record ActLaunched() implements LaunchReply {}
+
+    /** The act exited with 0 and removed its own directory. */
+    record ActRemovedItself() implements LaunchReply {}
+
+    /** The act was started earlier, but has left neither a process nor an exit code. */
+    record Lost() implements LaunchReply {}
+
+    /** The act was not started, because the node could not store its state. */
+    record LaunchRefused(String why) implements LaunchReply {}
+
+    /** The script printed no status. The act may or may not have been started. */
+    record Silent() implements LaunchReply {}
+
+    /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
+    int ROOM = 16 * 1024;
+
+    Pattern STATUS_LINE =
+            Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|absent|tags|exited)(?: (.*))?$");
+    Pattern END = Pattern.compile("(\\d{1,3}) (\\d+) ([0-9a-f]{64}|-) (\\d+) ([0-9a-f]{64}|-)");
+
+    /** Reads the beginning of both streams. */
+    static LaunchReply of(byte[] out, byte[] err) {
+        // ISO 8859-1 maps each byte to one character, so text offsets equal byte offsets
+        String text = new String(out, StandardCharsets.ISO_8859_1);
+        Matcher status = STATUS_LINE.matcher(text);
+        LaunchReply reply = new Silent();
+        List<String> tags = List.of();
+        while (status.find()) {
+            if (status.group(1).equals("tags")) {
+                // a file that a full disk left empty gives a tag that nobody knows
+                tags = List.of(String.valueOf(status.group(2)).split(" "));
+            } else if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
+                return ofLastStatus(status, out, err, tags);
+            }
+            reply = new ActLaunched();
+        }
+        return reply;
+    }
+
+    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err, List<String> tags) {
+        String rest = status.group(2) == null ? "" : status.group(2);
+        return switch (status.group(1)) {
+            case "refused" ->
+                new LaunchRefused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+            case "lost" -> new Lost();
+            case "gone" -> new ActRemovedItself();
+            case "absent" -> new ActAbsent();
+            case "exited" -> ended(rest, out, status.end() + 1, err, tags);
+            default -> new ActLaunched();
+        };
+    }
+
+    private static LaunchReply ended(String words, byte[] out, int from, byte[] err, List<String> tags) {
+        Matcher end = END.matcher(words);
+        if (!end.matches()) {
+            return new ActLaunched();
+        }
+        int start = Math.min(from, out.length);
+        return new ActExited(
+                Integer.parseInt(end.group(1)),
+                output(out, start, Long.parseLong(end.group(2)), end.group(3)),
+                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)),
+                tags);
+    }
+
+    private static int begin(byte[] err) {
+        int mark = new String(err, StandardCharsets.ISO_8859_1).indexOf(Scripts.BEGUN);
+        return mark < 0 ? 0 : mark + Scripts.BEGUN.length();
+    }
+
+    private static Output output(byte[] bytes, int from, long length, String sha256) {
+        byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
+        boolean cut = kept.length < length;
+        String text = StreamTally.text(kept, cut);
+        return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.of(kept), cut);
+    }
+}

@@ -1,0 +1,20 @@
+/**
+ * Runs commands on hosts over SSH: sessions, host keys, reads attached to their connection, and detached acts.
+ *
+ * <p>It must not know Camunda, the
+ * database or the web. Only {@code start} may know this package: other callers could send a command without a line in
+ * the transcript. A host's output goes to the caller, never into the log.
+ *
+ * <ul>
+ *   <li>Each command has its id in its environment, and all its children inherit this mark. So the runner finds every
+ *       process of a command, even one that called {@code setsid}.
+ *   <li>A process group would lose such a child, and a closed connection ends no process. Control groups need root,
+ *       and hosts with upstart do not use them.
+ *   <li>A read on a silent host can end some 20 s after its deadline. The runner first opens a new connection, to end
+ *       the command there.
+ * </ul>
+ */
+@NullMarked
+package io.quiesce.remote.ssh;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.quiesce.run.approval;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.inventory.ApprovalKeys;
+import io.quiesce.inventory.ClusterRight;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rules in force for a cluster, or for a site and all its clusters. Groups only narrow what a role allows, so the
+ * caller checks the role too. Pure.
+ *
+ * @param secondPerson whether a plan needs the approval of somebody who did not start the run
+ * @param reservations a person must meet all those of a right
+ */
+public record ApprovalRules(boolean secondPerson, List<Reservation> reservations) {
+
+    /** Administrators can join any group. A power failure cannot wait for one. */
+    private static final Set<String> EXEMPT = Set.of("administrator", "camunda-admin", Starter.POWER_FAILURE);
+
+    /** Keeps a right on a cluster or site for the members of any of these groups. */
+    public record Reservation(String cluster, ClusterRight right, List<String> groups) {}
+
+    public ApprovalRules {
+        reservations = List.copyOf(reservations);
+    }
+
+    static ApprovalRules of(String cluster, ApprovalKeys keys) {
+        return new ApprovalRules(
+                keys.secondPerson().orElse(false),
+                keys.groups().entrySet().stream()
+                        .map(each -> new Reservation(cluster, each.getKey(), each.getValue()))
+                        .toList());
+    }
+
+    static ApprovalRules allOf(List<ApprovalRules> parts) {
+        return new ApprovalRules(
+                parts.stream().anyMatch(ApprovalRules::secondPerson),
+                parts.stream().flatMap(part -> part.reservations.stream()).toList());
+    }
+
+    /** Returns why a person in these groups lacks the right, as a sentence; empty if the rules leave it to them. */
+    public Optional<String> refusal(ClusterRight right, Collection<String> groups) {
+        if (groups.stream().anyMatch(EXEMPT::contains)) {
+            return Optional.empty();
+        }
+        return reservationsOf(right)
+                .filter(reservation -> Collections.disjoint(reservation.groups(), groups))
+                .findFirst()
+                .map(unmet -> "Only members of %s may %s on %s."
+                        .formatted(String.join(" or ", unmet.groups()), right.activity(), unmet.cluster()));
+    }
+
+    /** Says who may answer a task of these candidate groups; empty if the task names none and the rules do not either. */
+    public String whoMayAnswer(List<String> candidates) {
+        String members = reservationsOf(ClusterRight.ANSWER)
+                .map(reservation -> " in " + String.join(" or ", reservation.groups()))
+                .distinct()
+                .collect(Collectors.joining(", and"));
+        if (candidates.isEmpty()) {
+            return members.isEmpty() ? "" : "Only people%s may answer.".formatted(members);
+        }
+        return "Any %s%s may answer.".formatted(String.join(" or ", candidates), members);
+    }
+
+    /** Returns each group that a reservation of this right names; empty if the right is left to the roles. */
+    public List<String> groupsOf(ClusterRight right) {
+        return reservationsOf(right)
+                .flatMap(reservation -> reservation.groups().stream())
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Reservation> reservationsOf(ClusterRight right) {
+        return reservations.stream().filter(reservation -> reservation.right() == right);
+    }
+}

@@ -1,0 +1,23 @@
+package io.quiesce.run.approval;
+
+import java.time.Instant;
+import java.time.LocalDate;
+
+/**
+ * Keeps new runs off a cluster until somebody lifts it.
+ *
+ * @param until the last day for which it was meant. It stays in force after that day
+ * @param person who placed it
+ */
+public record Hold(String cluster, LocalDate until, String reason, String person, Instant placedAt) {
+
+    public boolean isOverdue(LocalDate today) {
+        return today.isAfter(until);
+    }
+
+    /** Tells somebody why a run does not start. */
+    public String refusal() {
+        return "%s is on hold, so no run starts there until somebody lifts the hold. %s placed it until %s: %s"
+                .formatted(cluster, person, until, reason);
+    }
+}

@@ -1,0 +1,180 @@
+package io.quiesce.run.changes;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.NeededRuns;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.StepContext;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * The list of open changes of each cluster. A step opens an entry before it sends the change. Any run closes it once
+ * its probe has seen the change undone, whoever undid it. Thread-safe; a step writes on its own thread.
+ */
+@Component
+public final class OpenChanges implements NeededRuns {
+
+    private static final int MAX_NAME = 255;
+
+    /**
+     * Another run's entry stays open while that run may still be about to send the change, or has sent anything since
+     * the probe began.
+     */
+    private static final String CLOSE =
+            """
+            update open_change set closed_at = :now
+            where cluster = :cluster and node = :node and kind = :kind and name = :name and closed_at is null
+              and (root_id = :run or (
+                not exists (select 1 from lease l where l.root_id = open_change.root_id and l.state <> 'unknown')
+                and not exists (select 1 from command c where c.root_id = open_change.root_id and c.sent_at > :since)))""";
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+    private final Clock clock;
+    private final Inventory inventory;
+
+    public OpenChanges(JdbcClient jdbc, Transcript transcript, Clock clock, Inventory inventory) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+        // the column would round a finer time up
+        this.clock = Clock.tick(clock, Duration.ofMillis(1));
+        this.inventory = inventory;
+    }
+
+    /** An open change, and the last run that has made it. */
+    public record Entry(OpenChange change, String runId, Instant since) {}
+
+    /** Call it before the change is sent. Safe to repeat. */
+    public void open(StepContext context, OpenChange change) {
+        open(context.runId(), context.lease().cluster(), change);
+    }
+
+    public void open(String runId, String cluster, OpenChange change) {
+        Remedy remedy = change.remedy();
+        String remedyNode = remedy == null ? null : remedy.node();
+        transcript.write(() -> {
+            jdbc.sql("delete from open_change where root_id = ? and node = ? and kind = ? and name = ?")
+                    .params(runId, change.node(), change.kind(), key(change.name()))
+                    .update();
+            jdbc.sql(
+                            """
+                    insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
+                    values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
+                    .params(runId, cluster, change.node(), change.kind(), key(change.name()))
+                    .params(storable(change.phrase()), storable(change.detail()))
+                    .params(remedy == null ? "" : remedy.runbook(), remedyNode == null ? "" : remedyNode)
+                    .param(OffsetDateTime.now(clock))
+                    .update();
+        });
+    }
+
+    /** Closes the entry, of whichever run, because this step has seen it undone. Does nothing if it is not open. */
+    public void close(StepContext context, String node, String kind, String name) {
+        String cluster = context.lease().cluster();
+        transcript.write(() -> jdbc.sql(CLOSE)
+                .param("now", OffsetDateTime.now(clock))
+                .param("cluster", cluster)
+                .param("node", node)
+                .param("kind", kind)
+                .param("name", key(name))
+                .param("run", context.runId())
+                .param("since", context.since().atOffset(ZoneOffset.UTC))
+                .update());
+    }
+
+    /** Closes each open change of the step's cluster that the step has seen undone. */
+    public void closeIf(StepContext context, Predicate<OpenChange> isUndone) {
+        of(context.lease().cluster()).stream()
+                .filter(isUndone)
+                .forEach(change -> close(context, change.node(), change.kind(), change.name()));
+    }
+
+    /** Returns the open changes of a cluster, the newest first. */
+    public List<OpenChange> of(String cluster) {
+        return entries(cluster).stream().map(Entry::change).toList();
+    }
+
+    /** Returns the open changes of these nodes, without those of the whole cluster. */
+    public List<OpenChange> on(String cluster, Collection<String> nodes) {
+        return of(cluster).stream()
+                .filter(change -> nodes.contains(change.node()))
+                .toList();
+    }
+
+    /**
+     * Like {@link #of}, with their runs. A change that several runs have made is listed once. One whose node or application is not in the inventory is hidden but kept, because the inventory may be wrong only for a moment.
+     */
+    public List<Entry> entries(String cluster) {
+        String sql =
+                "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
+        Set<List<String>> seen = new HashSet<>();
+        Optional<Cluster> known = inventory.cluster(cluster);
+        return jdbc.sql(sql).param(cluster).query(OpenChanges::read).list().stream()
+                .filter(entry -> known.map(now -> isIn(now, entry.change)).orElse(true))
+                .filter(entry -> seen.add(List.of(entry.change.node(), entry.change.kind(), entry.change.name())))
+                .toList();
+    }
+
+    private static boolean isIn(Cluster cluster, OpenChange change) {
+        return change.node().isEmpty()
+                || (cluster.node(change.node()).isPresent()
+                        && (!change.is(OpenChange.APPLICATION)
+                                || applicationOf(cluster, change).isPresent()));
+    }
+
+    public static Optional<Application> applicationOf(Cluster cluster, OpenChange change) {
+        return cluster.applications().stream()
+                .filter(application -> application.name().equals(change.name()) && application.mayRunOn(change.node()))
+                .findFirst();
+    }
+
+    /** A run with an open change is never removed. */
+    @Override
+    public Set<String> now() {
+        return Set.copyOf(jdbc.sql("select root_id from open_change where closed_at is null")
+                .query((row, index) -> row.getString(1))
+                .list());
+    }
+
+    /** A name may come from a host, and be of any length. */
+    private static String key(String name) {
+        return name.length() <= MAX_NAME ? storable(name) : Sha256.of(name);
+    }
+
+    /** PostgreSQL keeps no zero byte in a text. */
+    private static String storable(String text) {
+        return text.replace('\0', '\uFFFD');
+    }
+
+    private static Entry read(ResultSet row, int index) throws SQLException {
+        String runbook = row.getString("remedy");
+        String node = row.getString("remedy_node");
+        OpenChange change = new OpenChange(
+                row.getString("node"),
+                row.getString("kind"),
+                row.getString("name"),
+                row.getString("phrase"),
+                row.getString("detail"),
+                runbook.isEmpty() ? null : new Remedy(runbook, node.isEmpty() ? null : node));
+        Instant since = row.getObject("opened_at", OffsetDateTime.class).toInstant();
+        return new Entry(change, row.getString("root_id"), since);
+    }
+}

@@ -1,0 +1,69 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.run.execution.ScheduledTasks.Chore;
+import io.quiesce.run.execution.engines.NameLost;
+import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.execution.engines.WorkSettings;
+import java.time.Duration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Sets this engine to work once the application is ready: heartbeat, name guard, poll and sweep of the hosts. */
+@Component
+final class EngineStartup {
+
+    private static final Duration POLL_PAUSE = Duration.ofMillis(500);
+
+    /** The age at which a finished step's files are swept from hosts. A live engine removes its own far sooner. */
+    private static final Duration SWEEP_AGE = Duration.ofMinutes(3);
+
+    private final ScheduledTasks scheduledTasks;
+    private final Workers workers;
+    private final Presence presence;
+    private final WorkRows rows;
+    private final HostLeftovers leftovers;
+    private final WorkSettings settings;
+    private final ApplicationEventPublisher events;
+
+    EngineStartup(
+            ScheduledTasks scheduledTasks,
+            Workers workers,
+            Presence presence,
+            WorkRows rows,
+            HostLeftovers leftovers,
+            WorkSettings settings,
+            ApplicationEventPublisher events) {
+        this.scheduledTasks = scheduledTasks;
+        this.workers = workers;
+        this.presence = presence;
+        this.rows = rows;
+        this.leftovers = leftovers;
+        this.settings = settings;
+        this.events = events;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void begin() {
+        workers.acceptWork();
+        scheduledTasks.repeat(Chore.HEARTBEAT, Duration.ZERO, settings.heartbeat(), this::beat);
+        scheduledTasks.repeat(Chore.NAME_GUARD, settings.heartbeat(), settings.heartbeat(), presence::keepName);
+        scheduledTasks.repeat(Chore.POLL, Duration.ZERO, POLL_PAUSE, workers::poll);
+        // no minimum age at startup: a live engine may remove the same files, but that does no harm
+        scheduledTasks.runOnce(Chore.POLL, () -> leftovers.removeFilesOlderThan(Duration.ZERO));
+        scheduledTasks.repeat(Chore.POLL, SWEEP_AGE, SWEEP_AGE, () -> leftovers.removeFilesOlderThan(SWEEP_AGE));
+    }
+
+    private void beat() {
+        if (presence.beat()) {
+            rows.heartbeat();
+        } else {
+            // the engine that has taken the name also owns all rows under that name
+            workers.giveUp();
+            String why = "Another engine was started under the name '%s' while this one was cut off."
+                    .formatted(settings.engine());
+            events.publishEvent(new NameLost(why));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.run.execution.WorkRows.WorkRound;
+import io.quiesce.run.execution.engines.JobLocks;
+import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.execution.engines.WorkSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Holds the {@link Flight}s of this engine, and keeps them in step with the rows that it owns. Thread-safe. */
+@Component
+final class Flights {
+
+    private static final Logger log = LoggerFactory.getLogger(Flights.class);
+
+    private final WorkRows rows;
+    private final WorkSettings settings;
+    private final Presence presence;
+    private final JobLocks jobLocks;
+    private final Map<String, Flight> flights = new ConcurrentHashMap<>();
+
+    Flights(WorkRows rows, WorkSettings settings, Presence presence, JobLocks jobLocks) {
+        this.rows = rows;
+        this.settings = settings;
+        this.presence = presence;
+        this.jobLocks = jobLocks;
+    }
+
+    /** Returns false if the same work is in flight already. */
+    boolean add(Flight flight) {
+        return flights.putIfAbsent(flight.id(), flight) == null;
+    }
+
+    void remove(String id) {
+        flights.remove(id);
+    }
+
+    void cancel(String id) {
+        Flight flight = flights.get(id);
+        if (flight != null) {
+            flight.cancel();
+        }
+    }
+
+    void cancelAll() {
+        flights.values().forEach(Flight::cancel);
+    }
+
+    boolean outnumberThreads() {
+        return flights.size() > settings.steps();
+    }
+
+    /** Makes the row this engine's. Returns false if the work cannot begin now; the next poll tries again. */
+    boolean claim(String id) {
+        // work begun while this engine may not act would only fail
+        return presence.mayAct() && !mustWait(id) && rows.claim(id);
+    }
+
+    /**
+     * Whether other work of the run, on any engine, must end first. A step waits for cancelled work, whose thread may
+     * need a moment to stop. Work outside the diagram, such as a clean-up, waits for all running work.
+     */
+    private boolean mustWait(String id) {
+        return rows.find(id)
+                .filter(item -> isBlockedHere(item) || rows.isBlockedElsewhere(item, settings.takeOver()))
+                .isPresent();
+    }
+
+    private boolean isBlockedHere(WorkItem item) {
+        return flights.values().stream()
+                .anyMatch(other -> other.worksFor(item.runId()) && (!item.movesToken() || other.isCancelled()));
+    }
+
+    /** Cancels the flights whose rows this engine has lost, and requeues the rows at which no engine works. */
+    void reconcile() {
+        List<String> begun = flights.values().stream()
+                .filter(Flight::hasBegun)
+                .map(Flight::id)
+                .toList();
+        rows.lost(begun).forEach(this::cancel);
+        int requeued = giveBack();
+        if (requeued > 0) {
+            log.warn("{} steps that this engine left are done again", requeued);
+        }
+        if (presence.mayJudge()) {
+            takeOver();
+        }
+    }
+
+    /** Releases the rows that this engine owns without a flight. Returns how many it requeued. */
+    int giveBack() {
+        int requeued = 0;
+        // read the rows before the flights: a flight exists from before its row is claimed until after it ends
+        for (WorkRound running : rows.runningHere()) {
+            if (!flights.containsKey(running.id()) && rows.takeBack(running)) {
+                requeued++;
+            }
+        }
+        for (String cancelled : rows.cancelledHere()) {
+            if (!flights.containsKey(cancelled)) {
+                rows.leave(cancelled);
+            }
+        }
+        return requeued;
+    }
+
+    private void takeOver() {
+        int taken = rows.takeOver(settings.takeOver());
+        if (taken > 0) {
+            log.warn("{} steps of an engine that is gone are taken over", taken);
+        }
+        int freed = jobLocks.takeOver();
+        if (freed > 0) {
+            log.warn("{} jobs of an engine that is gone are free again", freed);
+        }
+    }
+}

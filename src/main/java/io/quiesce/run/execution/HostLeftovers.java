@@ -1,0 +1,67 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.record.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/** Clears the hosts of the files of finished steps and the processes of cancelled ones. Thread-safe. */
+@Component
+final class HostLeftovers {
+
+    private final Transcript transcript;
+    private final CommandRunner wire;
+    private final FanOut everywhere;
+    private final VisitedRuns runs;
+    private final WorkRows rows;
+    private final Clock clock;
+
+    HostLeftovers(
+            Transcript transcript,
+            CommandRunner wire,
+            @Qualifier("everywhere") FanOut everywhere,
+            VisitedRuns runs,
+            WorkRows rows,
+            Clock clock) {
+        this.transcript = transcript;
+        this.wire = wire;
+        this.everywhere = everywhere;
+        this.runs = runs;
+        this.rows = rows;
+        this.clock = clock;
+    }
+
+    /** At the first step of a run in this JVM, removes the files of the steps that another JVM finished. */
+    void removeInheritedFiles(String runId) {
+        if (runs.meet(runId)) {
+            forget(transcript.forgettableActs(runId));
+            runs.forgetWhatIsOver(rows::goingOn);
+        }
+    }
+
+    /** Removes from hosts the files of steps that ended at least this long ago. Killed engines leave them behind. */
+    void removeFilesOlderThan(Duration age) {
+        forget(transcript.forgettableActs(Instant.now(clock).minus(age)));
+    }
+
+    private void forget(List<Transcript.ActOnNode> acts) {
+        acts.forEach(act -> wire.forget(act.target(), act.id()));
+    }
+
+    /** Ends what a cancelled step, such as a drain's last sample, still runs on hosts. It could disturb this step. */
+    void endOvertaken(WorkItem item, TranscribingRunner runner) {
+        for (Target node : runner.endOvertaken(runs.stopsTried(item.runId()), everywhere)) {
+            transcript.note(
+                    item.runId(),
+                    "%s: what a step that was overtaken began there may go on; it could not be ended before %s."
+                            .formatted(node.node(), item.step()));
+        }
+    }
+}

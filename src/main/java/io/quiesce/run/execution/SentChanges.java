@@ -1,0 +1,184 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.StepContext;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Follows changes to their end, for steps that decide by a probe. A probe may look right while the change still works:
+ * a service counts as stopped once its stop has begun. So such a step asks {@link #latest} before it trusts its probe.
+ * Thread-safe.
+ */
+@Component
+public final class SentChanges {
+
+    private static final String SENT_BY_WORK =
+            """
+            select no, command_id, sent_at, exit_code, outcome, own from (
+                select c.no, c.command_id, c.sent_at, c.exit_code, c.outcome, not exists (
+                    select 1 from command o
+                    where o.root_id = c.root_id and o.command_id = c.command_id and o.work_id <> c.work_id) as own
+                from command c
+                where c.root_id = :root and c.work_id = :work and c.node = :node and c.kind = 'act'
+                  and c.command_id like :id) as sent
+            where not own or outcome is null or outcome <> 'not started'
+            order by no""";
+
+    private final HeldActs held;
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    public SentChanges(HeldActs held, JdbcClient jdbc, Clock clock) {
+        this.held = held;
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /** A transcript line in which this piece of work started or polled a copy of the change. */
+    private record Recorded(
+            long number,
+            String commandId,
+            boolean isOwn,
+            Instant sentAt,
+            boolean wasAnswered,
+            @Nullable Integer exitCode) {
+
+        boolean succeeded() {
+            return exitCode != null && exitCode == 0;
+        }
+    }
+
+    /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
+    public Optional<SentChange> latest(StepContext context, Target target, Command change) {
+        List<Recorded> recorded = recorded(context, target, change);
+        List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
+        if (!own.isEmpty()) {
+            CommandResult result = own.stream().anyMatch(Recorded::succeeded)
+                    ? new Exited(0, Output.EMPTY, Output.EMPTY)
+                    : send(context, target, change);
+            return Optional.of(new SentChange(result, true, since(own.get(0).sentAt())));
+        }
+        Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
+        return held.awaitEarlier(context, target, change.id(), change.deadline())
+                .map(result -> new SentChange(result, false, since(firstPoll)));
+    }
+
+    /**
+     * Like {@link #latest}, but never starts the change. If this try's launch was lost on its way, the result is empty,
+     * so that the step repeats its checks before it sends again.
+     */
+    public Optional<SentChange> latestDelivered(StepContext context, Target target, Command change) {
+        List<Recorded> own = own(context, target, change);
+        if (own.isEmpty() || own.get(own.size() - 1).wasAnswered()) {
+            return latest(context, target, change);
+        }
+        Command arrival = change.withId(own.get(0).commandId()).arrivalProbe();
+        CommandResult result = context.runner().run(target, arrival);
+        if (result instanceof Exited answer && answer.code() <= 1) {
+            return answer.ok() ? latest(context, target, change) : Optional.empty();
+        }
+        CommandResult unknown = new ConnectionLost(Reading.endingText(result), Output.EMPTY, Output.EMPTY);
+        return Optional.of(new SentChange(unknown, true, since(own.get(0).sentAt())));
+    }
+
+    /** Returns the time since this try first sent the change; zero if it has not. */
+    public Duration waited(StepContext context, Target target, Command change) {
+        return own(context, target, change).stream()
+                .findFirst()
+                .map(first -> since(first.sentAt()))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Returns the last exit of this try's copy as the record has it, with its error output. Asks no node. */
+    public Optional<Exited> recordedExit(StepContext context, Target target, Command change) {
+        String sql = "select text from command_output where command_no = ? and stream = 'err'";
+        return own(context, target, change).stream()
+                .filter(line -> line.exitCode() != null)
+                .reduce((earlier, later) -> later)
+                .map(line -> new Exited(
+                        Objects.requireNonNull(line.exitCode()),
+                        Output.EMPTY,
+                        Output.of(jdbc.sql(sql)
+                                .param(line.number())
+                                .query(String.class)
+                                .optional()
+                                .orElse(""))));
+    }
+
+    private List<Recorded> own(StepContext context, Target target, Command change) {
+        return recorded(context, target, change).stream()
+                .filter(Recorded::isOwn)
+                .toList();
+    }
+
+    /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
+    public CommandResult send(StepContext context, Target target, Command change) {
+        return held.run(context, target, change.id(), change);
+    }
+
+    /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
+    public CommandRunner runner(StepContext context) {
+        return new CommandRunner() {
+            @Override
+            public CommandResult run(Target target, Command command) {
+                return command.kind().isAct()
+                        ? latest(context, target, command)
+                                .filter(sent -> sent.isOwn() || sent.mayStillRun())
+                                .map(SentChange::result)
+                                .orElseGet(() -> send(context, target, command))
+                        : context.runner().run(target, command);
+            }
+
+            @Override
+            public void forget(Target target, String id) {
+                context.runner().forget(target, id);
+            }
+
+            @Override
+            public CommandResult stop(Target target, String idPrefix) {
+                return context.runner().stop(target, idPrefix);
+            }
+        };
+    }
+
+    /** Records that the change is over although its answer was lost, so that its job directory is removed as usual. */
+    public void release(StepContext context, Target target, Command change) {
+        held.release(context, target, change.id());
+    }
+
+    private List<Recorded> recorded(StepContext context, Target target, Command change) {
+        return jdbc.sql(SENT_BY_WORK)
+                .param("root", context.runId())
+                .param("work", context.workId())
+                .param("node", target.node())
+                .param("id", "%." + change.id())
+                .query((row, index) -> new Recorded(
+                        row.getLong("no"),
+                        row.getString("command_id"),
+                        row.getBoolean("own"),
+                        row.getObject("sent_at", OffsetDateTime.class).toInstant(),
+                        List.of("exited", "timed out").contains(String.valueOf(row.getString("outcome"))),
+                        row.getObject("exit_code", Integer.class)))
+                .list();
+    }
+
+    private Duration since(Instant moment) {
+        return Duration.between(moment, Instant.now(clock));
+    }
+}

@@ -1,0 +1,100 @@
+package io.quiesce.run.execution;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.run.changes.ChangeProperties;
+import io.quiesce.run.step.Failure;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.camunda.bpm.engine.delegate.BpmnError;
+import org.camunda.bpm.engine.impl.bpmn.behavior.AbstractBpmnActivityBehavior;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
+import org.camunda.spin.plugin.variable.SpinValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Camunda side of a step: queues the work and waits. When the outcome arrives, sets the variables and leaves the
+ * task or raises {@code StepFailed}. Stateless.
+ */
+public final class StepBehavior extends AbstractBpmnActivityBehavior {
+
+    private static final int MAX_INPUT = 4000;
+
+    private final String bean;
+    private final Set<String> ofTask;
+    private final Set<String> ofCall;
+    private final Work work;
+
+    /**
+     * @param ofTask inputs read only from the task, because users can write a process variable of the same name
+     * @param ofCall inputs read from the call activity, unless the task itself supplies them
+     */
+    StepBehavior(String bean, Set<String> ofTask, Set<String> ofCall, Work work) {
+        this.bean = bean;
+        this.ofTask = Set.copyOf(ofTask);
+        this.ofCall = Set.copyOf(ofCall);
+        this.work = work;
+    }
+
+    public String bean() {
+        return bean;
+    }
+
+    @Override
+    public void execute(ActivityExecution execution) {
+        work.begin((ExecutionEntity) execution, execution.getActivityInstanceId(), bean, inputs(execution));
+    }
+
+    @Override
+    public void signal(ActivityExecution execution, String signalName, @Nullable Object signalData) throws Exception {
+        if (!(signalData instanceof KeptOutcome outcome)) {
+            throw new IllegalStateException("the step %s waits for its own outcome and cannot be signalled from outside"
+                    .formatted(execution.getCurrentActivityName()));
+        }
+        executeWithErrorPropagation(execution, () -> {
+            leaveWith(execution, outcome);
+            return null;
+        });
+    }
+
+    private void leaveWith(ActivityExecution execution, KeptOutcome outcome) throws Exception {
+        outcome.variables().forEach(execution::setVariable);
+        outcome.shown().forEach((name, value) -> execution.setVariable(name, spin(value)));
+        Failure failure = outcome.failure();
+        if (failure == null) {
+            leave(execution);
+        } else {
+            execution.setVariable("failure", spin(Json.treeOf(failure)));
+            throw new BpmnError(Failure.CODE, failure.text());
+        }
+    }
+
+    private static Object spin(JsonNode value) {
+        return SpinValues.jsonValue(value.toString()).create();
+    }
+
+    private Map<String, String> inputs(ActivityExecution execution) {
+        Map<String, String> inputs = new TreeMap<>();
+        for (String name : execution.getVariableNames()) {
+            Object value = ofTask.contains(name) ? execution.getVariableLocal(name) : execution.getVariable(name);
+            if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+                String text = value.toString();
+                if (text.length() <= MAX_INPUT) {
+                    inputs.put(name, text);
+                }
+            }
+        }
+        Set<String> fromCall = new TreeSet<>(ofCall);
+        fromCall.removeIf(
+                name -> ofTask.contains(name) && !inputs.getOrDefault(name, "").isBlank());
+        if (!fromCall.isEmpty()) {
+            inputs.keySet().removeAll(fromCall);
+            inputs.putAll(GivenByCall.to(execution, fromCall));
+        }
+        ChangeProperties.putInto(inputs, execution, fromCall.contains("command"));
+        return inputs;
+    }
+}

@@ -1,0 +1,88 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.execution.engines.WorkSettings;
+import io.quiesce.run.step.Outcome;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores how a step ended: for good, postponed or broken. Thread-safe.
+ *
+ * <p>If a method has postponed the work, it returns the pause after which the work is due again.
+ */
+@Component
+final class StepEndings {
+
+    private static final Logger log = LoggerFactory.getLogger(StepEndings.class);
+
+    private final WorkRows rows;
+    private final WorkSettings settings;
+    private final Tokens tokens;
+    private final Transcript transcript;
+
+    StepEndings(WorkRows rows, WorkSettings settings, Tokens tokens, Transcript transcript) {
+        this.rows = rows;
+        this.settings = settings;
+        this.tokens = tokens;
+        this.transcript = transcript;
+    }
+
+    Optional<Duration> settle(WorkItem item, Outcome outcome, TranscribingRunner runner) {
+        if (outcome instanceof Outcome.Again again) {
+            return putOff(item, again.after(), 0);
+        }
+        if (outcome instanceof Outcome.Failed failed && failed.mayPass() && hasTriesLeft(item)) {
+            return backOff(item);
+        }
+        KeptOutcome kept = outcome instanceof Outcome.Failed failed
+                ? KeptOutcome.of(failed.learned(), failed.failure().masked())
+                : KeptOutcome.of((Outcome.Done) outcome, null);
+        if (rows.end(item.id(), Json.write(kept))) {
+            tokens.move(item.id());
+            runner.forgetActs();
+        }
+        return Optional.empty();
+    }
+
+    Optional<Duration> settleThrown(WorkItem item, Throwable problem) {
+        boolean outage = DatabaseTrouble.of(problem).isPresent();
+        if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
+            String why = DatabaseTrouble.describe(problem);
+            log.warn("step {} of run {} is tried again: {}", item.step(), item.runId(), why);
+            // an outage is not the step's fault: it uses up no try, so no person is asked
+            return outage ? putOff(item, settings.heartbeat(), item.tries()) : backOff(item);
+        }
+        markBroken(item, problem);
+        return Optional.empty();
+    }
+
+    private void markBroken(WorkItem item, Throwable problem) {
+        log.error("step {} of run {} is broken", item.step(), item.runId(), problem);
+        if (tokens.markStuck(item, WorkState.RUNNING, problem) && !item.movesToken()) {
+            // this work has no task in the diagram that could show an incident
+            transcript.note(
+                    item.runId(),
+                    "%s is broken and waits for a person (work %s): %s".formatted(item.step(), item.id(), problem));
+        }
+    }
+
+    private boolean hasTriesLeft(WorkItem item) {
+        return item.tries() < settings.backOff().size();
+    }
+
+    private Optional<Duration> backOff(WorkItem item) {
+        return putOff(item, settings.backOff().get(item.tries()), item.tries() + 1);
+    }
+
+    private Optional<Duration> putOff(WorkItem item, Duration pause, int tries) {
+        return rows.putOff(item.id(), pause, tries) ? Optional.of(pause) : Optional.empty();
+    }
+}

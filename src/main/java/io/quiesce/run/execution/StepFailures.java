@@ -1,0 +1,58 @@
+package io.quiesce.run.execution;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.run.step.Failure;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the step behind the failure that a task shows. The stored outcome counts, as people can write variables. */
+@Component
+public final class StepFailures {
+
+    private final JdbcClient jdbc;
+
+    private record FailedWork(String bean, String outcome) {}
+
+    StepFailures(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Returns what a decision about this failure applies to; empty if no step of the run failed like this, or if the
+     * step has run again since.
+     *
+     * @param shown the variable {@code failure}
+     */
+    public Optional<DecisionScope> scopeOf(String runId, JsonNode shown) {
+        String sql =
+                """
+                select w.bean, w.outcome from work w
+                where w.root_id = ? and w.state = 'CLOSED' and w.outcome like '%"failure":{%'
+                  and not exists (
+                    select 1 from work later
+                    where later.root_id = w.root_id and later.instance_id = w.instance_id and later.step = w.step
+                      and later.created_at > w.ended_at)
+                order by w.ended_at desc""";
+        for (FailedWork work :
+                jdbc.sql(sql).param(runId).query(FailedWork.class).list()) {
+            Failure failure = KeptOutcome.read(work.outcome()).failure();
+            if (failure != null && isShown(failure, shown)) {
+                return Optional.of(
+                        new DecisionScope(work.bean(), Set.copyOf(failure.objects()), Set.copyOf(failure.unclear())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Compares field by field, because the variable of an earlier release lacks the newer fields. */
+    private static boolean isShown(Failure failure, JsonNode shown) {
+        JsonNode stored = Json.treeOf(failure);
+        return shown.has("objects")
+                && shown.properties().stream()
+                        .allMatch(field -> field.getValue().equals(stored.get(field.getKey())));
+    }
+}

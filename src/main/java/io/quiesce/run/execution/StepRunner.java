@@ -1,0 +1,103 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.record.transcript.Superseded;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.step.BeforeStep;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepServices;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.stereotype.Component;
+
+/** Runs the step of a claimed piece of work on the calling thread. Thread-safe. */
+@Component
+final class StepRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(StepRunner.class);
+
+    private final WorkRows rows;
+    private final Transcript transcript;
+    private final CommandRunner wire;
+    private final List<ActGuard> guards;
+    private final List<BeforeStep> preparations;
+    private final BeanFactory beans;
+    private final HostLeftovers leftovers;
+    private final StepEndings endings;
+    private final StepServices services;
+
+    StepRunner(
+            WorkRows rows,
+            Transcript transcript,
+            CommandRunner wire,
+            List<ActGuard> guards,
+            List<BeforeStep> preparations,
+            BeanFactory beans,
+            HostLeftovers leftovers,
+            StepEndings endings,
+            StepServices services) {
+        this.rows = rows;
+        this.transcript = transcript;
+        this.wire = wire;
+        this.guards = List.copyOf(guards);
+        this.preparations = List.copyOf(preparations);
+        this.beans = beans;
+        this.leftovers = leftovers;
+        this.endings = endings;
+        this.services = services;
+    }
+
+    /**
+     * Runs the step and stores how it ended.
+     *
+     * @param abandoned whether to store nothing, because the work is cancelled or a stopping engine will requeue it
+     * @return the pause after which the work is due again, if it was postponed
+     */
+    Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
+        preparations.forEach(BeforeStep::catchUp);
+        leftovers.removeInheritedFiles(item.runId());
+        TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
+        flight.begun(item.runId(), runner);
+        Outcome outcome;
+        try {
+            outcome = runFenced(item, runner);
+        } catch (StepRefused refused) {
+            outcome = Outcome.failed(refused.failure());
+        } catch (Superseded superseded) {
+            log.warn("step {} of run {}: {}", item.step(), item.runId(), superseded.getMessage());
+            return Optional.empty();
+        } catch (RuntimeException | Error e) {
+            return abandoned.getAsBoolean() ? Optional.empty() : endings.settleThrown(item, e);
+        }
+        return abandoned.getAsBoolean() ? Optional.empty() : endings.settle(item, outcome, runner);
+    }
+
+    private Outcome runFenced(WorkItem item, TranscribingRunner runner) {
+        Step step = beans.getBean(item.bean(), Step.class);
+        return transcript.within(() -> rows.isOurs(item.id()), () -> {
+            if (item.movesToken() && !step.endsOvertaken()) {
+                leftovers.endOvertaken(item, runner);
+            }
+            return step.run(guarded(item, step, runner));
+        });
+    }
+
+    /** The first guard is the outermost, so it checks first. */
+    private StepContext guarded(WorkItem item, Step step, CommandRunner runner) {
+        StepContext context = item.context(runner, services);
+        for (int i = guards.size() - 1; i >= 0; i--) {
+            context = item.context(guards.get(i).guarded(context, step), services);
+        }
+        return context;
+    }
+}

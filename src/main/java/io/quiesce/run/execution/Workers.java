@@ -1,0 +1,173 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.run.execution.ScheduledTasks.Chore;
+import io.quiesce.run.execution.engines.WorkSettings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/** The threads that run steps, and the poll that finds work for them. Thread-safe. */
+@Component
+final class Workers implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(Workers.class);
+    private static final int DUE_AT_ONCE = 200;
+
+    /** How long a stopping engine waits for its interrupted threads. */
+    private static final Duration FAREWELL = Duration.ofSeconds(3);
+
+    private final WorkRows rows;
+    private final Flights flights;
+    private final StepRunner runner;
+    private final Tokens tokens;
+    private final ScheduledTasks scheduledTasks;
+    private final ExecutorService threads;
+
+    /** The latest timer of each postponed piece of work. Work that was woken early has an older one, which must not count. */
+    private final Map<String, Object> timers = new ConcurrentHashMap<>();
+
+    private volatile boolean ready;
+    private volatile boolean stopping;
+
+    Workers(
+            WorkRows rows,
+            Flights flights,
+            StepRunner runner,
+            Tokens tokens,
+            ScheduledTasks scheduledTasks,
+            WorkSettings settings) {
+        this.rows = rows;
+        this.flights = flights;
+        this.runner = runner;
+        this.tokens = tokens;
+        this.scheduledTasks = scheduledTasks;
+        this.threads = Executors.newFixedThreadPool(settings.steps(), DaemonThreads.named("work"));
+    }
+
+    /** Until this is called, all work stays in the table. */
+    void acceptWork() {
+        ready = true;
+    }
+
+    /** Hands the work to a thread, unless it is in flight already. */
+    void submit(String id) {
+        if (!ready || stopping) {
+            return;
+        }
+        Flight flight = new Flight(id, this::work);
+        if (flights.add(flight)) {
+            try {
+                threads.execute(flight);
+            } catch (RejectedExecutionException closing) {
+                flights.remove(id);
+                log.debug("work {} is left for the next start", id);
+            }
+        }
+    }
+
+    private void work(Flight flight) {
+        String id = flight.id();
+        try {
+            if (flights.claim(id)) {
+                rows.find(id).ifPresent(item -> run(flight, item));
+            }
+        } catch (RuntimeException e) {
+            // the row is unchanged, and the next poll finds it again
+            log.warn("work {} was interrupted by the database and is tried again: {}", id, DatabaseTrouble.describe(e));
+        } finally {
+            flights.remove(id);
+            if (flight.isCancelled()) {
+                pollAtOnce();
+            }
+        }
+    }
+
+    private void run(Flight flight, WorkItem item) {
+        Optional<Duration> pause = runner.run(flight, item, () -> stopping || flight.isCancelled());
+        try {
+            pause.ifPresent(delay -> submitAfter(delay, item.id()));
+        } catch (RejectedExecutionException closing) {
+            log.debug("work {} is left for the next start", item.id());
+        }
+    }
+
+    private void submitAfter(Duration delay, String id) {
+        Object timer = new Object();
+        timers.put(id, timer);
+        scheduledTasks.runAfter(delay, () -> {
+            if (timers.remove(id, timer)) {
+                submit(id);
+            }
+        });
+    }
+
+    void poll() {
+        flights.reconcile();
+        rows.due(DUE_AT_ONCE).forEach(this::submit);
+        tokens.moveOverdue();
+    }
+
+    /** Polls at once, so that work which waited for a cancelled step starts without delay. */
+    private void pollAtOnce() {
+        try {
+            scheduledTasks.runOnce(Chore.POLL, this::poll);
+        } catch (RejectedExecutionException closing) {
+            log.debug("this engine ends");
+        }
+    }
+
+    void cancel(String id) {
+        flights.cancel(id);
+    }
+
+    /** Cancels all work in flight, and accepts no more. */
+    void giveUp() {
+        stopping = true;
+        flights.cancelAll();
+    }
+
+    boolean areOverloaded() {
+        return flights.outnumberThreads();
+    }
+
+    @Override
+    public void start() {
+        stopping = false;
+    }
+
+    /**
+     * Requeues each piece of work whose thread has stopped, for any engine to claim. Acts keep running on the hosts.
+     */
+    @Override
+    public void stop() {
+        stopping = true;
+        scheduledTasks.stop();
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+                log.warn("not all steps have noticed that this engine ends; another takes them over when it is silent");
+            }
+            flights.giveBack();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            log.warn("the steps of this engine could not be given back: {}", e.toString());
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !stopping;
+    }
+}

@@ -1,0 +1,65 @@
+package io.quiesce.run.execution.engines;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * The table of engines that share the database. All times come from the database's clock, so engines with different
+ * clocks agree on which engine is silent.
+ */
+public final class EngineRows {
+
+    private final JdbcClient jdbc;
+
+    EngineRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * An engine's last sign of life.
+     *
+     * @param incarnation an id that changes with every start
+     * @param place the host and process, for messages
+     */
+    record SignOfLife(String incarnation, String place, Instant heartbeat) {}
+
+    Optional<SignOfLife> of(String name) {
+        String sql = "select incarnation, place, heartbeat from engine where name = ?";
+        return jdbc.sql(sql).param(name).query(SignOfLife.class).optional();
+    }
+
+    /** Registers this incarnation under the name, which locks out any earlier incarnation. */
+    void enter(String name, String incarnation, String place) {
+        String update =
+                """
+                update engine set incarnation = ?, place = ?, entered_at = current_timestamp,
+                    heartbeat = current_timestamp
+                where name = ?""";
+        if (jdbc.sql(update).params(incarnation, place, name).update() == 0) {
+            String insert =
+                    """
+                    insert into engine (name, incarnation, place, entered_at, heartbeat)
+                    values (?, ?, ?, current_timestamp, current_timestamp)""";
+            jdbc.sql(insert).params(name, incarnation, place).update();
+        }
+    }
+
+    /** Records a heartbeat. Returns false if another incarnation has taken the name. */
+    boolean beat(String name, String incarnation) {
+        String sql = "update engine set heartbeat = current_timestamp where name = ? and incarnation = ?";
+        return jdbc.sql(sql).params(name, incarnation).update() == 1;
+    }
+
+    void leave(String name, String incarnation) {
+        String sql = "delete from engine where name = ? and incarnation = ?";
+        jdbc.sql(sql).params(name, incarnation).update();
+    }
+
+    /** Returns an SQL expression for a time in the past, valid in both H2 and PostgreSQL. */
+    public static String ago(Duration duration) {
+        return "(current_timestamp - interval '%d.%03d' second)"
+                .formatted(duration.toSeconds(), duration.toMillisPart());
+    }
+}

@@ -1,0 +1,12 @@
+package io.quiesce.run.execution.engines;
+
+/** A connection pooler runs in transaction mode. The message is for the person who starts the engine. */
+public final class SharedSessions extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    SharedSessions() {
+        super("A pooler before the database lends out its sessions for one transaction only."
+                + " Two engines could then take each other's name.");
+    }
+}

@@ -1,0 +1,23 @@
+package io.quiesce.run.lease;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** What the reported power failures mean for a run. Thread-safe; works in the caller's transaction. */
+public interface Battery {
+
+    /** Returns when the power of this cluster, or of its site, failed; empty unless it is still out. */
+    Optional<Instant> since(String cluster);
+
+    /** Whether a power failure is ending this run or its series, to make room for the shutdown. */
+    boolean mustYield(String runId);
+
+    /** Whether a power failure is reported for this shutdown or its site, and two people have chosen go-on for it. */
+    boolean goesOn(String runId);
+
+    /** Like {@link #goesOn}, but also true of a plan-only run that asks what such a shutdown would find. */
+    boolean leavesOutAbsent(String runId);
+
+    /** Whether a power failure was ever reported for this shutdown or its site. */
+    boolean hasDriven(String runId);
+}

@@ -1,0 +1,31 @@
+package io.quiesce.run.lease;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A root run that another run has started.
+ *
+ * @param turn tells the child from the other children of its parent
+ * @param definitionId the version of the runbook that the child runs
+ * @param planned what was approved for the child; null if it is plan-only
+ * @param endedAt null until the run is over and cleaned up
+ * @param outcome the id of the run's end; empty while it is active, if it was deleted, and if it is plan-only
+ * @param good whether that end has {@code result=good}
+ */
+public record ChildRun(
+        String id,
+        String parentId,
+        String turn,
+        String cluster,
+        String definitionId,
+        @Nullable PlannedChild planned,
+        Instant startedAt,
+        @Nullable Instant endedAt,
+        String outcome,
+        boolean good) {
+
+    public boolean planOnly() {
+        return planned == null;
+    }
+}

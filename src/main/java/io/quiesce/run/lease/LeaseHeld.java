@@ -1,0 +1,40 @@
+package io.quiesce.run.lease;
+
+import io.quiesce.core.facts.TimeFormat;
+
+/** Another run has locked the cluster. The message is for the person who tried to start a run. */
+public final class LeaseHeld extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    LeaseHeld(Lease holder, String runbookName) {
+        this(holder, runbookName, "Wait for its end or abort it first.");
+    }
+
+    private LeaseHeld(Lease held, String name, String advice) {
+        super("Cluster %s is locked by the run '%s' (%s), which %s started on %s. %s"
+                .formatted(held.cluster(), name, held.runId(), held.person(), TimeFormat.text(held.takenAt()), advice));
+    }
+
+    /** For a holder that has ended, but whose commands may still take effect. */
+    static LeaseHeld effectUnknown(Lease holder, String runbookName) {
+        return new LeaseHeld(
+                holder,
+                runbookName,
+                "It is over, and something that it began may go on, so its effect is unknown: an administrator looks at the"
+                        + " cluster and gives it back on the page of that run.");
+    }
+
+    static LeaseHeld notLent(String cluster, String parentId) {
+        return new LeaseHeld(
+                cluster, "is not locked by the series %s, or that series was stopped.".formatted(parentId));
+    }
+
+    LeaseHeld(String cluster) {
+        this(cluster, "was locked by another run at this very moment. Look at that run, and try again.");
+    }
+
+    private LeaseHeld(String cluster, String what) {
+        super("Cluster %s %s".formatted(cluster, what));
+    }
+}

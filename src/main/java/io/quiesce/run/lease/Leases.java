@@ -1,0 +1,301 @@
+package io.quiesce.run.lease;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.Transcript;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Gives clusters to runs, one at a time; a series lends its lock to one child at a time. Thread-safe; works in the caller's transaction. */
+@Component
+public final class Leases {
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+    private final ObjectProvider<RepositoryService> repository;
+
+    Leases(JdbcClient jdbc, Transcript transcript, ObjectProvider<RepositoryService> repository) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+        this.repository = repository;
+    }
+
+    /**
+     * Takes a cluster for a run.
+     *
+     * @throws LeaseHeld if another run holds it; a lease whose run no longer exists is taken over, with a note
+     */
+    public void take(Lease lease) {
+        clear(lease.cluster(), lease.runId());
+        insert(lease.cluster(), lease, null, null);
+    }
+
+    /**
+     * Takes the clusters of a site for the run that holds it. They are released with the site.
+     *
+     * @throws LeaseHeld if another run holds one; the caller must then roll its transaction back
+     */
+    public void takeFor(Lease site, Collection<String> clusters) {
+        // two runs that insert in the same order cannot deadlock
+        for (String cluster : new TreeSet<>(clusters)) {
+            clear(cluster, site.runId());
+            String rowId = UUID.randomUUID().toString();
+            Lease row = new Lease(
+                    cluster, rowId, site.runbook(), site.person(), site.reason(), site.settings(), site.takenAt());
+            insert(cluster, row, null, site.runId());
+        }
+    }
+
+    /**
+     * Lends a cluster that a run holds to one of its children.
+     *
+     * @throws LeaseHeld if the parent does not hold it, is cleaning up, or has lent it to another child
+     */
+    public void borrow(Lease lease, String parentId) {
+        String cluster = lease.cluster();
+        // the update waits for a clean-up that has begun, and makes a later one wait
+        int lends = jdbc.sql("update lease set lends = true where root_id = ? and lends and state = 'held'")
+                .param(parentId)
+                .update();
+        if (lends == 0
+                || row(cluster).filter(held -> held.runId().equals(parentId)).isEmpty()) {
+            throw LeaseHeld.notLent(cluster, parentId);
+        }
+        clearRow(loanKey(cluster), lease.runId());
+        insert(loanKey(cluster), lease, parentId, null);
+    }
+
+    /** Whether {@link #take} would succeed now. */
+    public boolean isFree(String cluster) {
+        return of(cluster).flatMap(this::refusalBy).isEmpty();
+    }
+
+    /** Sets what a run leaves out, as if it had been started so. Call it before the run makes its plan. */
+    public void leaveOut(Lease lease, Collection<String> names) {
+        Map<String, String> settings = new HashMap<>(lease.settings());
+        settings.put(Lease.LEAVE_OUT, String.join(", ", names));
+        transcript.write(() -> Stream.of("lease", "read_only_run")
+                .forEach(table -> jdbc.sql("update %s set settings = ? where root_id = ?".formatted(table))
+                        .params(Json.write(settings), lease.runId())
+                        .update()));
+    }
+
+    /** Lets no further child borrow from the run. */
+    public void stopLending(String runId) {
+        transcript.write(() -> jdbc.sql("update lease set lends = false where root_id = ?")
+                .param(runId)
+                .update());
+    }
+
+    /** No name of a cluster has a space. */
+    private static String loanKey(String cluster) {
+        return cluster + " lent";
+    }
+
+    private void clear(String cluster, String forRun) {
+        clearRow(cluster, forRun);
+        clearRow(loanKey(cluster), forRun);
+    }
+
+    private void clearRow(String key, String forRun) {
+        row(key).ifPresent(held -> {
+            refusalBy(held).ifPresent(refusal -> {
+                throw refusal;
+            });
+            release(held.runId());
+            transcript.note(
+                    forRun,
+                    "The lease on %s was taken over from the run %s of %s, which no longer exists."
+                            .formatted(held.cluster(), held.runId(), held.person()));
+        });
+    }
+
+    private Optional<Lease> row(String key) {
+        return select("select * from lease where lock_key = ?", key).optional();
+    }
+
+    /** Returns why a lease keeps other runs out; empty if its run is gone and has left nothing behind. */
+    Optional<LeaseHeld> refusalBy(Lease held) {
+        if (isEffectUnknown(held.runId())) {
+            return Optional.of(LeaseHeld.effectUnknown(held, runbookName(held.runbook())));
+        }
+        return runExists(held.runId()) || isIn(held.runId(), "cleaning")
+                ? Optional.of(new LeaseHeld(held, runbookName(held.runbook())))
+                : Optional.empty();
+    }
+
+    private void insert(String key, Lease lease, @Nullable String lender, @Nullable String siteRun) {
+        try {
+            jdbc.sql(
+                            """
+                            insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
+                                lender, site_run, state)
+                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
+                    .params(key, lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
+                    .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
+                    .param(lender)
+                    .param(siteRun)
+                    .update();
+        } catch (DuplicateKeyException raced) {
+            throw new LeaseHeld(lease.cluster());
+        }
+    }
+
+    /** Returns who holds the cluster: of a series the parent, or a child whose lock has outlived the parent. */
+    public Optional<Lease> of(String cluster) {
+        return row(cluster).or(() -> row(loanKey(cluster)));
+    }
+
+    /** Returns the holder of each locked cluster, as {@link #of} does, by cluster. */
+    public List<Lease> all() {
+        return select(
+                        """
+                        select * from lease l
+                        where lender is null or not exists (select 1 from lease h where h.lock_key = l.cluster)
+                        order by cluster""")
+                .list();
+    }
+
+    /** Returns the lock of each run that holds or has borrowed one. */
+    public List<Lease> ofAllRuns() {
+        return select("select * from lease where site_run is null").list();
+    }
+
+    /**
+     * The cluster and the start values of a run that holds the lock, or of a {@link ReadOnlyRun}.
+     *
+     * @throws IllegalStateException if the run is neither
+     */
+    public Lease ofRun(String runId) {
+        return ofAnyRun(runId)
+                .orElseThrow(() -> new IllegalStateException(
+                        "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
+    }
+
+    /** Like {@link #ofRun}, but returns empty where that throws. */
+    public Optional<Lease> ofAnyRun(String runId) {
+        return ofRunIfAny(runId).or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
+                .param(runId)
+                .query(Leases::read)
+                .optional());
+    }
+
+    /** Returns empty unless the run holds the cluster lock. */
+    public Optional<Lease> ofRunIfAny(String runId) {
+        return select("select * from lease where root_id = ?", runId).optional();
+    }
+
+    /** Gives the cluster back; nothing happens if the run holds none. */
+    public void release(String runId) {
+        transcript.write(() ->
+                jdbc.sql("delete from lease where root_id = ?").param(runId).update());
+    }
+
+    /** Keeps the lease of a deleted run during its clean-up. */
+    public void keepForCleaning(String runId) {
+        jdbc.sql("update lease set state = 'cleaning' where root_id = ?")
+                .param(runId)
+                .update();
+    }
+
+    /**
+     * Keeps the lease after the run has ended, because its last commands may still take effect. Only an administrator
+     * can release it, through {@link #free}.
+     */
+    public void keepAsEffectUnknown(String runId) {
+        transcript.write(() -> jdbc.sql("update lease set state = 'unknown' where root_id = ?")
+                .param(runId)
+                .update());
+    }
+
+    /** Whether the run's lease is kept because its commands may still take effect. */
+    public boolean isEffectUnknown(String runId) {
+        return isIn(runId, "unknown");
+    }
+
+    /** Returns all runs for which {@link #isEffectUnknown} holds. */
+    public Set<String> runsWithEffectUnknown() {
+        return jdbc.sql("select root_id from lease where state = 'unknown'")
+                .query(String.class)
+                .set();
+    }
+
+    /**
+     * Gives a cluster back that was kept because an effect was not known.
+     *
+     * @param person who looked at the cluster
+     * @param reason what was seen there
+     * @return whether there was such a lease
+     */
+    public boolean free(String runId, String person, String reason) {
+        if (!isEffectUnknown(runId)) {
+            return false;
+        }
+        release(runId);
+        transcript.note(runId, person, "%s looked at the cluster and gave it back: %s".formatted(person, reason));
+        return true;
+    }
+
+    private boolean isIn(String runId, String state) {
+        String sql = "select count(*) from lease where root_id = ? and state = ?";
+        return jdbc.sql(sql).params(runId, state).query(Long.class).single() > 0;
+    }
+
+    /** Whether the engine still has the run. A lease can outlive its run. */
+    public boolean runExists(String runId) {
+        // the engine's own query would hide the runs that the caller may not see
+        String sql = "select count(*) from ACT_RU_EXECUTION where ID_ = ?";
+        return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
+    }
+
+    private String runbookName(String runbook) {
+        ProcessDefinition definition = repository
+                .getObject()
+                .createProcessDefinitionQuery()
+                .processDefinitionKey(runbook)
+                .withoutTenantId()
+                .latestVersion()
+                .singleResult();
+        return definition == null || definition.getName() == null ? runbook : definition.getName();
+    }
+
+    private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
+        return jdbc.sql(sql)
+                .params(values)
+                .query((row, index) ->
+                        read(row, Objects.requireNonNullElse(row.getString("site_run"), row.getString("root_id"))));
+    }
+
+    static Lease read(ResultSet row, int index) throws SQLException {
+        return read(row, row.getString("root_id"));
+    }
+
+    private static Lease read(ResultSet row, String runId) throws SQLException {
+        return new Lease(
+                row.getString("cluster"),
+                runId,
+                row.getString("runbook"),
+                row.getString("person"),
+                row.getString("reason"),
+                Json.readMap("the settings of a lease", row.getString("settings")),
+                row.getObject("taken_at", OffsetDateTime.class).toInstant());
+    }
+}

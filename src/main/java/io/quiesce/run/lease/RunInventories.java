@@ -1,0 +1,66 @@
+package io.quiesce.run.lease;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores the inventory under which each lock was taken. A row goes with its lock. Thread-safe; works in the caller's
+ * transaction.
+ */
+@Component
+public final class RunInventories {
+
+    private final JdbcClient jdbc;
+
+    public RunInventories(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * @param version the id of the text's reading
+     * @param logins where that reading has found the nodes, as JSON
+     */
+    public record InventoryCopy(String version, String text, String logins) {}
+
+    public void keep(String runId, InventoryCopy copy) {
+        jdbc.sql("insert into run_inventory (root_id, version, content, logins) values (?, ?, ?, ?)")
+                .params(runId, copy.version(), copy.text(), copy.logins())
+                .update();
+    }
+
+    /** Gives this inventory to the runs that an earlier release has started. */
+    public void keepWhereMissing(InventoryCopy copy) {
+        jdbc.sql(
+                        """
+                        insert into run_inventory (root_id, version, content, logins)
+                        select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
+                        where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""")
+                .params(copy.version(), copy.text(), copy.logins())
+                .update();
+    }
+
+    /** Returns the version of each locked cluster and site, by name. Of a series and its child, the series counts. */
+    public Map<String, String> versions() {
+        Map<String, String> versions = new LinkedHashMap<>();
+        jdbc.sql(
+                        """
+                        select l.cluster, i.version
+                        from lease l join run_inventory i on i.root_id = coalesce(l.site_run, l.root_id)
+                        order by case when l.lender is null then 0 else 1 end""")
+                .query(row -> {
+                    versions.putIfAbsent(row.getString("cluster"), row.getString("version"));
+                });
+        return versions;
+    }
+
+    /** Returns empty if no lock has this version any more. */
+    public Optional<InventoryCopy> copy(String version) {
+        return jdbc.sql("select content, logins from run_inventory where version = ? fetch first 1 rows only")
+                .param(version)
+                .query((row, index) -> new InventoryCopy(version, row.getString("content"), row.getString("logins")))
+                .optional();
+    }
+}

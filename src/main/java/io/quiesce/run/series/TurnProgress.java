@@ -1,0 +1,45 @@
+package io.quiesce.run.series;
+
+import io.quiesce.run.lease.ChildRun;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A turn as it stands now.
+ *
+ * @param attempt how often it has been begun
+ * @param planRun its plan-only run; null if that has not been started
+ * @param child the run of its latest attempt, with the times; null if there is none
+ * @param refusal why its latest run, plan-only or real, could not be started; usually empty
+ * @param skip null unless it is skipped
+ */
+public record TurnProgress(
+        Turn turn,
+        TurnState state,
+        int attempt,
+        @Nullable ChildRun planRun,
+        @Nullable ChildRun child,
+        String refusal,
+        @Nullable Skip skip) {
+
+    /** Who skipped a turn, and when. The reason is among the decisions of the series' run. */
+    public record Skip(String person, Instant at) {}
+
+    public String name() {
+        return turn.name();
+    }
+
+    /** The key of the child run of the latest attempt. */
+    public String childKey() {
+        return childKey(name(), attempt);
+    }
+
+    /** Returns the name of the turn that a child works on, or has planned. */
+    public static String nameOf(ChildRun child) {
+        return child.turn().split("/", 3)[2];
+    }
+
+    static String childKey(String name, int attempt) {
+        return "run/%d/%s".formatted(attempt, name);
+    }
+}

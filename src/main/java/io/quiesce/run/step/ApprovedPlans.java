@@ -1,0 +1,15 @@
+package io.quiesce.run.step;
+
+import io.quiesce.core.facts.Surveyed;
+
+/** The source of {@link StepContext#approvedPlan}. The package that stores and fingerprints plans implements it. */
+public interface ApprovedPlans {
+
+    /**
+     * Returns the approved plan of a run.
+     *
+     * @param type the kind of plan that the run has
+     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
+     */
+    <T extends Surveyed> T of(String runId, Class<T> type);
+}

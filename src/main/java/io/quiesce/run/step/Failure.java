@@ -1,0 +1,140 @@
+package io.quiesce.run.step;
+
+import io.quiesce.core.basics.SecretMask;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a step could not do its work, for the person who decides how to continue.
+ *
+ * @param step the display name of the step
+ * @param node the affected nodes, separated by commas, or empty
+ * @param command the command line in question, or empty
+ * @param output the host's output, or empty
+ * @param text what went wrong, one or more sentences
+ * @param whatSkipMeans the consequence that a person accepts by skipping
+ * @param objects the things that failed, by name, such as volumes or nodes. Never truncated, because a skip applies to
+ *     the list
+ * @param unclear the objects whose state was reported as unknown. Never truncated, because the next try depends on the
+ *     list. Empty in failures of earlier releases
+ * @param silent the nodes whose silence alone caused the failure; once all answer, the step can be retried without a
+ *     person. Empty if there was another cause, and in failures of earlier releases
+ * @param notDown like {@code silent}, for nodes that were not down; the retry waits until all are off
+ * @param code the {@link FailureReason#code}; null in failures of earlier releases
+ */
+public record Failure(
+        String step,
+        String node,
+        String command,
+        String output,
+        String text,
+        String whatSkipMeans,
+        List<String> objects,
+        List<String> unclear,
+        List<String> silent,
+        List<String> notDown,
+        @Nullable String code) {
+
+    /** The code of the BPMN error that a failed step raises. */
+    public static final String CODE = "StepFailed";
+
+    private static final int MAX_TEXT = 3000;
+
+    public Failure {
+        command = cut(command);
+        output = cut(output);
+        text = cut(text);
+        objects = List.copyOf(objects);
+        unclear = unclear == null ? List.of() : List.copyOf(unclear);
+        silent = silent == null ? List.of() : List.copyOf(silent);
+        notDown = notDown == null ? List.of() : List.copyOf(notDown);
+    }
+
+    /** A failure that concerns no particular node or command. */
+    public static Failure of(FailureReason reason, String step, String text) {
+        return new Failure(step, "", "", "", text, "", List.of(), List.of(), List.of(), List.of(), reason.code());
+    }
+
+    /** Returns a copy that concerns these nodes. They are also its {@link #objects}. */
+    public Failure onNodes(Collection<String> nodes) {
+        String names = String.join(", ", nodes);
+        return new Failure(
+                step, names, command, output, text, whatSkipMeans, List.copyOf(nodes), unclear, silent, notDown, code);
+    }
+
+    public Failure withCommand(String line, String printed) {
+        return new Failure(step, node, line, printed, text, whatSkipMeans, objects, unclear, silent, notDown, code);
+    }
+
+    public Failure withObjects(List<String> names) {
+        return about(step, names);
+    }
+
+    public Failure withUnclear(List<String> names) {
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, names, silent, notDown, code);
+    }
+
+    /** Returns a copy that marks the failed objects as silent, but only if all of them are among these nodes. */
+    public Failure withSilent(Collection<String> nodes) {
+        List<String> alone = nodes.containsAll(objects) ? objects : List.of();
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, alone, notDown, code);
+    }
+
+    /** Returns a copy whose only cause is that these nodes were not down. */
+    public Failure withNotDown(List<String> nodes) {
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, silent, nodes, code);
+    }
+
+    /** Returns a copy with another step name and other objects. Skipping the failure skips these objects. */
+    public Failure about(String name, List<String> things) {
+        return new Failure(name, node, command, output, text, whatSkipMeans, things, unclear, silent, notDown, code);
+    }
+
+    /** Returns a copy with another {@link #whatSkipMeans}. */
+    public Failure skippedBy(String meaning) {
+        return new Failure(step, node, command, output, text, meaning, objects, unclear, silent, notDown, code);
+    }
+
+    /** Returns a copy with a sentence appended to the text. */
+    public Failure adding(String sentence) {
+        return new Failure(
+                step,
+                node,
+                command,
+                output,
+                text + " " + sentence,
+                whatSkipMeans,
+                objects,
+                unclear,
+                silent,
+                notDown,
+                code);
+    }
+
+    /** Returns a copy without the known secrets, which may stand in what a built-in step quotes from a host. */
+    public Failure masked() {
+        SecretMask mask = SecretMask.KNOWN;
+        return new Failure(
+                step,
+                node,
+                command,
+                mask.hide(output),
+                mask.hide(text),
+                whatSkipMeans,
+                objects,
+                unclear,
+                silent,
+                notDown,
+                code);
+    }
+
+    /** Returns the step and what went wrong, for people who are not shown the whole failure. */
+    public String summary() {
+        return "%s: %s".formatted(step, text);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
+    }
+}

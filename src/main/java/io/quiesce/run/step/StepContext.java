@@ -1,0 +1,117 @@
+package io.quiesce.run.step;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.lease.Lease;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a step knows in one round: its inputs, the cluster and the approved plan of its run, the time, and the way to
+ * the nodes. The cluster lock and the plan are read from the database at each call. Thread-safe.
+ *
+ * @param runId the run's root process instance id
+ * @param workId the id of this piece of work; unchanged when the work is repeated after a crash
+ * @param step the id of the service task
+ * @param person who started the run
+ * @param inputs the task's variables at the time it was reached, as text. Any user who completes a task can write them,
+ *     so destructive steps rely on {@link #lease} and {@link #approvedPlan} instead
+ * @param round how often this piece of work has been postponed; 0 at first
+ * @param since when this piece of work was created
+ * @param runner sends commands and records each in the transcript
+ */
+public record StepContext(
+        String runId,
+        String workId,
+        String step,
+        String person,
+        Map<String, String> inputs,
+        int round,
+        Instant since,
+        CommandRunner runner,
+        StepServices services) {
+
+    public StepContext {
+        inputs = Map.copyOf(inputs);
+    }
+
+    /** Returns a copy with the inputs replaced. */
+    public StepContext with(Map<String, String> others) {
+        return new StepContext(runId, workId, step, person, others, round, since, runner, services);
+    }
+
+    /** Returns a copy that sends its commands through another runner. */
+    public StepContext with(CommandRunner other) {
+        return new StepContext(runId, workId, step, person, inputs, round, since, other, services);
+    }
+
+    /**
+     * One of the inputs.
+     *
+     * @throws IllegalArgumentException if the diagram does not give it
+     */
+    public String input(String name) {
+        String value = inputs.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("%s needs the variable '%s'".formatted(step, name));
+        }
+        return value;
+    }
+
+    /**
+     * The cluster lock of the run, with the settings that the run was started with.
+     *
+     * @throws IllegalStateException if the run holds none
+     */
+    public Lease lease() {
+        return services.leases.ofRun(runId);
+    }
+
+    /** The cluster that the run has locked. Throws if the run holds no lock, or the inventory has lost the cluster. */
+    public Cluster cluster() {
+        return services.inventory.require(lease().cluster());
+    }
+
+    /** Like {@link #cluster}, for a step that must go on after the cluster was removed from the inventory. */
+    public Optional<Cluster> findCluster() {
+        return services.inventory.cluster(lease().cluster());
+    }
+
+    /**
+     * The plan that a person has approved.
+     *
+     * @param type the kind of plan that the run has
+     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
+     */
+    public <T extends Surveyed> T approvedPlan(Class<T> type) {
+        return services.plans.of(runId, type);
+    }
+
+    /** Adds a sentence to the run's transcript. */
+    public void note(String text) {
+        services.transcript.note(runId, text);
+    }
+
+    /** Works on several nodes in parallel, up to the configured limit. */
+    public FanOut fanOut() {
+        return services.fanOut;
+    }
+
+    public Clock clock() {
+        return services.clock;
+    }
+
+    public Instant now() {
+        return Instant.now(services.clock);
+    }
+
+    /** The time since this piece of work was created, over all its rounds. */
+    public Duration waited() {
+        return Duration.between(since, now());
+    }
+}

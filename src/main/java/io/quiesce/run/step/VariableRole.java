@@ -1,0 +1,22 @@
+package io.quiesce.run.step;
+
+/** What a variable that a step sets means to the shared code, which knows no stack's variables by name. */
+public enum VariableRole {
+    /**
+     * True once an open question beside the step needs no answer any more. It counts for user tasks that declare
+     * neither their question nor {@code closedBy}, as in released diagrams.
+     */
+    CLOSES_QUESTION,
+
+    /**
+     * True while the step asks for another round of a loop. The step stops asking or fails in the end, so the deployment
+     * rules demand no timeout of such a loop.
+     */
+    REQUESTS_ROUND,
+
+    /** What a form shows of the step's result. The record of a decision keeps it whole if the form mentions it. */
+    EVIDENCE,
+
+    /** Why the run ended without its work done; empty otherwise. The run's headline shows it. */
+    END_REASON
+}

@@ -1,5 +1,0 @@
-/** The bar at the top of every page: ours, Camunda's and the lab's. */
-@NullMarked
-package io.quiesce.runs.bar;
-
-import org.jspecify.annotations.NullMarked;

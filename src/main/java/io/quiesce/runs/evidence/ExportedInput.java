@@ -1,4 +1,0 @@
-package io.quiesce.runs.evidence;
-
-/** The standard input or the script of every command whose {@code input} has this SHA-256. */
-public record ExportedInput(String sha256, String text) {}

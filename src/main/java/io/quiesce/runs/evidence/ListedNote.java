@@ -1,5 +1,0 @@
-package io.quiesce.runs.evidence;
-
-import java.time.Instant;
-
-public record ListedNote(Instant at, String text) {}

@@ -1,6 +1,0 @@
-package io.quiesce.runs.evidence;
-
-import java.time.Instant;
-
-/** A bug report, by its number in the run. */
-public record ListedReport(int number, Instant at, String title) {}

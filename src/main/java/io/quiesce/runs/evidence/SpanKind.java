@@ -1,8 +1,0 @@
-package io.quiesce.runs.evidence;
-
-/** The kinds of span in a run's timeline. */
-public enum SpanKind {
-    step,
-    task,
-    phase
-}

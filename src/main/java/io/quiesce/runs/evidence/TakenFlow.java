@@ -1,6 +1,0 @@
-package io.quiesce.runs.evidence;
-
-import java.time.Instant;
-
-/** A sequence flow, each time that it was taken. */
-public record TakenFlow(String instance, String flow, Instant at) {}

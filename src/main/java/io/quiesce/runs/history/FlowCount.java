@@ -1,3 +1,0 @@
-package io.quiesce.runs.history;
-
-record FlowCount(String id, long times) {}

@@ -1,8 +1,0 @@
-package io.quiesce.runs.history;
-
-/**
- * A runbook that can be started now.
- *
- * @param purpose what it does, in one sentence; empty if its diagram says nothing
- */
-public record NextRunbook(String key, String name, String purpose) {}

@@ -1,5 +1,0 @@
-/** The current view of one run, and the event stream that keeps its page up to date. */
-@NullMarked
-package io.quiesce.runs.live;
-
-import org.jspecify.annotations.NullMarked;

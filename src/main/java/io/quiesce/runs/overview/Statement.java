@@ -1,4 +1,0 @@
-package io.quiesce.runs.overview;
-
-/** One sentence of the headline. */
-record Statement(Sign sign, String sentence) {}

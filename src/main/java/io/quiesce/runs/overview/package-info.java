@@ -1,5 +1,0 @@
-/** The content of the front page: each cluster's state, and what has waited longest. */
-@NullMarked
-package io.quiesce.runs.overview;
-
-import org.jspecify.annotations.NullMarked;

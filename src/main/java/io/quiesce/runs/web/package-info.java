@@ -1,7 +1,0 @@
-/**
- * The controllers of the pages and of the API. They read and translate; the other packages of {@code runs} decide.
- */
-@NullMarked
-package io.quiesce.runs.web;
-
-import org.jspecify.annotations.NullMarked;

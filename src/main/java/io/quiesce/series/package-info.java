@@ -1,8 +1,0 @@
-/**
- * The stored state of a series: its turns, how far each has come, and what people have asked for. Pages and
- * notifications read it here; the steps in {@code steps.series} move it on.
- */
-@NullMarked
-package io.quiesce.series;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.quiesce.stacks.openvstorage.arakoon;
+
+import java.util.Map;
+import java.util.Set;
+
+/** Whether Arakoon can do without a server. */
+public sealed interface QuorumVerdict {
+
+    /**
+     * The server may be stopped.
+     *
+     * @param remaining the quorum without the server, by the name of the Arakoon cluster
+     * @param unproved nodes whose members count as healthy, though their Arakoon is too old to say so
+     */
+    record Allowed(Map<String, Quorum> remaining, Set<String> unproved) implements QuorumVerdict {
+        public Allowed {
+            remaining = Map.copyOf(remaining);
+            unproved = Set.copyOf(unproved);
+        }
+    }
+
+    /** The server must stay on; {@code why} tells the operator the reason in full sentences. */
+    record MustStayOn(String why) implements QuorumVerdict {}
+}

@@ -1,0 +1,54 @@
+package io.quiesce.stacks.openvstorage.health;
+
+import static io.quiesce.stacks.openvstorage.health.Problem.fault;
+
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonCensus;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonCluster;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonMember;
+import io.quiesce.stacks.openvstorage.node.Arakoon;
+import io.quiesce.stacks.openvstorage.node.MemberState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Judges the Arakoon clusters: each has a master, and every member sees it. */
+final class ArakoonProblems {
+
+    private ArakoonProblems() {}
+
+    static List<Problem> of(ClusterAnswers answers) {
+        List<Problem> problems = new ArrayList<>();
+        for (ArakoonCluster arakoon :
+                ArakoonCensus.count(answers.cluster(), answers.readings(), answers.byNode(NodeAnswers::arakoon))) {
+            Subject subject = new Subject(SubjectKind.ARAKOON, arakoon.name());
+            if (arakoon.master().isEmpty()) {
+                problems.add(leaderless(answers.cluster().name(), subject, arakoon));
+            } else {
+                String master = arakoon.master().get();
+                arakoon.unhealthyMembers()
+                        .filter(member -> unitRuns(answers, arakoon, member))
+                        .forEach(member -> problems.add(outOfStep(member, subject, master)));
+            }
+        }
+        return problems;
+    }
+
+    /** {@link ServiceProblems} reports stopped units. */
+    private static boolean unitRuns(ClusterAnswers answers, ArakoonCluster arakoon, ArakoonMember member) {
+        return answers.nodesWhere(facts -> facts.runs(Arakoon.UNIT + arakoon.name())).stream()
+                .anyMatch(target -> target.node().equals(member.node()));
+    }
+
+    private static Problem leaderless(String cluster, Subject subject, ArakoonCluster arakoon) {
+        String troubles =
+                arakoon.unhealthyMembers().map(ArakoonMember::troubleSentence).collect(Collectors.joining("; "));
+        return fault(cluster, subject, "without a master: " + troubles, "led by a master")
+                .withMayPass(true);
+    }
+
+    private static Problem outOfStep(ArakoonMember member, Subject subject, String master) {
+        String state = "out of step: the member " + member.trouble().orElseThrow();
+        return fault(member.node(), subject, state, "led by " + master)
+                .withMayPass(member.state().filter(MemberState::mayPass).isPresent());
+    }
+}

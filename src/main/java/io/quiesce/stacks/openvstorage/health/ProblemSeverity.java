@@ -1,0 +1,11 @@
+package io.quiesce.stacks.openvstorage.health;
+
+/** Declared from most to least severe. */
+public enum ProblemSeverity {
+    /** The subject does not work. */
+    FAULT,
+    /** The check could not tell whether the subject works. This never counts as healthy. */
+    UNKNOWN,
+    /** Good to know; the environment is healthy all the same. */
+    NOTICE
+}

@@ -1,0 +1,35 @@
+package io.quiesce.stacks.openvstorage.health;
+
+/** A subject's text is its kind's text, followed by its name if it has one. */
+public enum SubjectKind {
+    NODE("node"),
+    CLOCK("clock"),
+    ROOT_DISK("root disk"),
+    DISK("disk "),
+    RABBITMQ("RabbitMQ"),
+    QUEUES("queues"),
+    QUEUE("queue "),
+    WORKER("Celery worker"),
+    ARAKOON("Arakoon "),
+    VPOOL("vPool "),
+    PROBE_FILES("files of the probe on "),
+    VOLUMES("volumes"),
+    VOLUMES_OF("volumes of "),
+    /** The services that start after the named service. Occurs only in the records of earlier releases. */
+    BEHIND("services behind "),
+    SERVICE("");
+
+    final String text;
+
+    SubjectKind(String text) {
+        this.text = text;
+    }
+
+    boolean needsName() {
+        return text.isEmpty() || text.endsWith(" ");
+    }
+
+    boolean isOf(String subject) {
+        return needsName() ? subject.startsWith(text) && subject.length() > text.length() : subject.equals(text);
+    }
+}

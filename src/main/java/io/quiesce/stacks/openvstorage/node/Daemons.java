@@ -1,0 +1,57 @@
+package io.quiesce.stacks.openvstorage.node;
+
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Reading.Read;
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Unreadable;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The three programs besides Open vStorage that every master needs. Extra nodes have them installed too, but need not
+ * run them. The caller must therefore know the node's role to judge their state.
+ */
+public final class Daemons {
+
+    public static final List<String> NAMES = List.of("memcached", "nginx", "rabbitmq-server");
+
+    private static final int SECONDS = 20;
+
+    private Daemons() {}
+
+    /** One section each; the command is the same for upstart, System V and systemd. */
+    public static String script() {
+        StringBuilder script = new StringBuilder("SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\n");
+        NAMES.forEach(name -> script.append("section daemon " + statusCommand(name) + "\n"));
+        return script.toString();
+    }
+
+    static String statusCommand(String service) {
+        return CommandLine.of("timeout", "-s", "KILL", Integer.toString(SECONDS), "service", service, "status");
+    }
+
+    /** Returns the status of each daemon by name. An unparsable status does not affect the others. */
+    public static Map<String, Reading<ServiceStatus>> read(Sections sections, Exited exited) {
+        List<Section> answers = sections.every("daemon");
+        if (answers.size() != NAMES.size()) {
+            throw new Unreadable("service … status", answers.toString(), NAMES.size() + " answers");
+        }
+        Map<String, Reading<ServiceStatus>> daemons = new TreeMap<>();
+        for (int i = 0; i < NAMES.size(); i++) {
+            daemons.put(NAMES.get(i), status(NAMES.get(i), answers.get(i), exited));
+        }
+        return daemons;
+    }
+
+    static Reading<ServiceStatus> status(String service, Section answer, Exited exited) {
+        if (answer.killed()) {
+            return new NotRead<>("service " + service + " status did not answer within " + SECONDS + " s", exited);
+        }
+        return Reading.readable(() -> new Read<>(ServiceStatus.read(service, answer.code(), answer.text())));
+    }
+}

@@ -1,0 +1,38 @@
+package io.quiesce.stacks.openvstorage.node;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Target;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Sorts the readings of several nodes into answers and failures. */
+public final class NodeReadings {
+
+    private NodeReadings() {}
+
+    /** Returns empty if the node was not asked, or did not answer. */
+    public static <T> Optional<T> answerOf(Target node, Map<Target, Reading<T>> readings) {
+        Reading<T> reading = readings.get(node);
+        return reading == null ? Optional.empty() : reading.asOptional();
+    }
+
+    /** Returns the answers, sorted by node. */
+    public static <T> Map<Target, T> answers(Map<Target, Reading<T>> readings) {
+        Map<Target, T> answers = new TreeMap<>();
+        readings.forEach((node, reading) -> reading.asOptional().ifPresent(answer -> answers.put(node, answer)));
+        return answers;
+    }
+
+    /** Returns the reason for each missing answer, sorted by node. */
+    public static <T> Map<Target, String> failures(Map<Target, Reading<T>> readings) {
+        Map<Target, String> reasons = new TreeMap<>();
+        readings.forEach((node, reading) -> {
+            if (reading instanceof NotRead<T> failed) {
+                reasons.put(node, failed.why());
+            }
+        });
+        return reasons;
+    }
+}

@@ -1,0 +1,33 @@
+package io.quiesce.stacks.openvstorage.node;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Role;
+import io.quiesce.inventory.Stack;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The Open vStorage stack and its roles, as the inventory names them. */
+public final class OpenVStorage {
+
+    public static final Role MASTER = new Role("master");
+    public static final Role EXTRA = new Role("extra");
+    public static final Role BACKEND = new Role("backend");
+
+    public static final Stack STACK = new Stack(
+            "open-vstorage",
+            "Open vStorage",
+            List.of(MASTER, EXTRA, BACKEND),
+            Optional.empty(),
+            Optional.of(MASTER),
+            Set.of(BACKEND),
+            Set.of("vpools"));
+
+    private OpenVStorage() {}
+
+    /** Returns one target for each node, in the order of the inventory. */
+    public static List<Target> targets(Cluster cluster) {
+        return Target.listOf(cluster.name(), cluster.nodeNames());
+    }
+}

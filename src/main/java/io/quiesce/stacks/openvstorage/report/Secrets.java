@@ -1,0 +1,58 @@
+package io.quiesce.stacks.openvstorage.report;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Removes apparent secrets from the places where people and programs usually write them. Text pasted into an issue
+ * tracker may be public, and stays there.
+ *
+ * <p>Repetitions before a value are bounded, because a log may hold a word of a million letters.
+ */
+final class Secrets {
+
+    private static final String KEY =
+            "(?:secret|passwd|password|passphrase|token|private[_-]?key|api[_-]?key|access[_-]?key|erlang_cookie)";
+
+    private static final String QUOTED = "\"[^\"\\n]*\"|'[^'\\n]*'";
+
+    /** The first group of each match is kept, and the rest becomes asterisks. */
+    private static final List<Pattern> KINDS = List.of(
+            // a key with an optional suffix, and its value, as in settings, JSON and Python
+            secret("(" + KEY + "[\\w.-]{0,40}\\\\{0,2}[\"']?\\s{0,4}[:=]\\s{0,4})(?:" + QUOTED + "|[^\\s,;}\\]]+)"),
+            // "pwd", unless the value is a path: a shell keeps its working directory in PWD
+            secret("(pwd\\\\{0,2}[\"']?\\s{0,4}[:=]\\s{0,4})(?![\"']?[/~])(?:" + QUOTED + "|[^\\s,;}\\]]+)"),
+            // an option and its value, except options that end in -file or -stdin
+            secret("((?<![\\w-])--?(?:[\\w-]{0,40}[_-])?(?:" + KEY
+                    + "|pwd|pass)(?!\\w{0,40}-(?:file|stdin))[\\w-]{0,40}\\s{1,4})(?:" + QUOTED + "|(?!--)\\S+)"),
+            secret("(<[\\w:-]{0,40}" + KEY + "[^<>\\n]{0,200}>)[^<]+"),
+            // headers of HTTP
+            secret("((?:authorization|\\bcookie)\\\\{0,2}[\"']?\\s{0,4}[:=]\\s{0,4})(?:" + QUOTED
+                    + "|digest[^\\n]*|[^\"'\\n]+)"),
+            secret("(\\bbearer\\s{1,4})(?!(?:tokens?|auth\\w*|realm|is|was|of|for|in|not)\\b)[\\w.~+/=-]+"),
+            // options of one letter, which mean something else to other programs
+            secret("(\\bsshpass\\s{1,4}-p\\s{0,4})(?:" + QUOTED + "|\\S+)"),
+            secret("(\\bmysql\\w{0,20}\\s[^\\n|;]{0,100}?(?<=\\s)-p)(?:" + QUOTED + "|\\S+)"),
+            secret("(\\bipmitool\\s[^\\n|;]{0,100}?(?<=\\s)-P\\s{1,4})(?:" + QUOTED + "|\\S+)"),
+            secret("((?<=\\s)(?:-u|--user)[\\s=]{1,4}[\"']?(?!\\d+:|\\w+://)[^\\s:\"']{1,100}:)[^\\s\"']+"),
+            // the password in a URL
+            secret("(://[^\\s:/@]{0,100}:)[^\\s/@]++(?=@)"),
+            // a private key with its headers, up to its last line or the end of a text that was cut
+            secret("(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----)(?s:.+?)(?=-----|\\z)"),
+            // the hash of a password, as in /etc/shadow
+            secret("(\\$(?:1|2[aby]|5|6|y)\\$)[\\w./$,=]{16,}"));
+
+    private Secrets() {}
+
+    private static Pattern secret(String pattern) {
+        return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
+    }
+
+    static String redact(String text) {
+        String safe = text;
+        for (Pattern kind : KINDS) {
+            safe = kind.matcher(safe).replaceAll("$1****");
+        }
+        return safe;
+    }
+}

@@ -1,0 +1,54 @@
+package io.quiesce.stacks.openvstorage.restart;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings before a restart. */
+public enum RestartCode implements FindingCode {
+    NO_MASTER("The plan has no master: neither the record nor the inventory names one that was up."),
+    NO_RECORD("There is no record of a shutdown. Roles and order are taken from the inventory, no virtual machine"
+            + " is started, and there is nothing to compare with. If the masters went down in another order,"
+            + " RabbitMQ may need help."),
+    UNFLUSHED(
+            "{host} may hold data that is not in the backend: {data}. Keep its disks. Until it is back, start"
+                    + " these virtual machines nowhere else. The restart verifies that the data arrives.",
+            "host",
+            "data"),
+    LEFT_ALONE("The node was not up before the shutdown: it is left as it is."),
+    DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
+    MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they start first."),
+    NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
+    NO_BMC("The node has no power control that switches it on: you are asked to press its button."),
+    RESTORED_BEFORE(
+            "The state that this plan uses was restored before, by {run}. Virtual machines that were stopped on"
+                    + " purpose since then are started again.",
+            "run"),
+    VM_LOST_ITS_NODE(
+            "The virtual machine {machine} ran on this node, which the inventory does not have any more: it is"
+                    + " not started.",
+            "machine"),
+    UP_ALREADY("The node is {state} already. It is left alone.", "state"),
+    PRESENCE_UNKNOWN(
+            "The node is {state}. It is switched on if that can be done, and waited for; then you are asked.", "state"),
+    BROKEN_OFF(
+            "The shutdown of {time} was broken off. The virtual machines that ran then are started, also those"
+                    + " that people have stopped since.",
+            "time");
+
+    private final FindingTemplate template;
+
+    RestartCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "openvstorage.restart";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

@@ -1,0 +1,116 @@
+package io.quiesce.stacks.openvstorage.restart;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides what a person should know before a restart. Pure. */
+public final class RestartFindings {
+
+    private final Cluster cluster;
+    private final RestartPlan plan;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private RestartFindings(Cluster cluster, RestartPlan plan) {
+        this.cluster = cluster;
+        this.plan = plan;
+    }
+
+    /**
+     * All findings, the gravest first.
+     *
+     * @param before the record that the plan was made from; empty if there is none
+     * @param usedBy a description of the run that already restored that record; empty if none did
+     */
+    public static List<Finding> of(
+            Cluster cluster,
+            RestartPlan plan,
+            Optional<PastShutdown> before,
+            Optional<String> usedBy,
+            Map<String, PresenceBeforeRestart> states) {
+        RestartFindings rules = new RestartFindings(cluster, plan);
+        if (plan.masters().isEmpty()) {
+            rules.findings.add(blocks(cluster.name(), RestartCode.NO_MASTER));
+        }
+        before.ifPresentOrElse(
+                shutdown -> rules.checkRecord(shutdown, usedBy, states),
+                () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
+        states.forEach(rules::checkPresence);
+        plan.unflushed()
+                .forEach(data -> rules.findings.add(needsConsent(
+                        data.node().isEmpty() ? cluster.name() : data.node(),
+                        RestartCode.UNFLUSHED,
+                        data.holder(),
+                        data.what())));
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    private void checkRecord(
+            PastShutdown shutdown, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
+        if (shutdown.isBrokenOffEarly()) {
+            findings.add(needsConsent(cluster.name(), RestartCode.BROKEN_OFF, TimeFormat.text(shutdown.at())));
+            states.forEach(this::checkStillUp);
+        }
+        if (usedBy.isPresent()) {
+            findings.add(needsConsent(cluster.name(), RestartCode.RESTORED_BEFORE, usedBy.get()));
+        }
+        checkMastersWentOff(shutdown);
+        checkNodesAreInInventory(shutdown);
+        plan.leftAlone().forEach(node -> findings.add(informs(node, RestartCode.LEFT_ALONE)));
+    }
+
+    /** No run stopped the node. If it is down, a person may be working on it. */
+    private void checkStillUp(String node, PresenceBeforeRestart state) {
+        if (state.presence() == NodePresence.DOWN) {
+            findings.add(needsConsent(node, RestartCode.DOWN_WITHOUT_A_RUN));
+        }
+    }
+
+    private void checkMastersWentOff(PastShutdown shutdown) {
+        List<String> stayedOn = plan.masters().stream()
+                .filter(node -> !shutdown.stopped().contains(node))
+                .toList();
+        if (!stayedOn.isEmpty() && !shutdown.isOfServers()) {
+            findings.add(informs(String.join(", ", stayedOn), RestartCode.MASTERS_STAYED_ON));
+        }
+    }
+
+    private void checkNodesAreInInventory(PastShutdown shutdown) {
+        for (MachineToStart machine : shutdown.machines()) {
+            if (cluster.node(machine.node()).isEmpty()) {
+                findings.add(needsConsent(machine.node(), RestartCode.VM_LOST_ITS_NODE, machine.name()));
+            }
+        }
+        for (String node : shutdown.roles().keySet()) {
+            if (cluster.node(node).isEmpty()) {
+                findings.add(needsConsent(node, RestartCode.NODE_REMOVED));
+            }
+        }
+    }
+
+    private void checkPresence(String node, PresenceBeforeRestart state) {
+        if (plan.leftAlone().contains(node)) {
+            return;
+        }
+        switch (state.presence()) {
+            case UP -> findings.add(informs(node, RestartCode.UP_ALREADY, state.words()));
+            case UNKNOWN -> findings.add(informs(node, RestartCode.PRESENCE_UNKNOWN, state.words()));
+            case DOWN -> {
+                if (cluster.node(node).filter(Node::canBeSwitchedOn).isEmpty()) {
+                    findings.add(informs(node, RestartCode.NO_BMC));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.quiesce.stacks.openvstorage.restart;
+
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedPower;
+import io.quiesce.core.facts.StackPlan;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.Role;
+import io.quiesce.stacks.openvstorage.health.Problem;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The plan of a restart. It starts the backends together, the masters one by one, RabbitMQ, the extras together, then
+ * the virtual machines that ran before.
+ *
+ * @param shutdown the run whose shutdown is undone; empty if there is no record and the plan relies on the inventory
+ * @param backends switched on together, first
+ * @param masters switched on one by one in this order, the reverse of the shutdown order
+ * @param extras switched on together, after the masters
+ * @param leftAlone nodes that were not up before the shutdown: they are not switched on
+ * @param machines the virtual machines that ran before; these are started and no others
+ * @param known keys of problems that were there before the shutdown, see {@link Problem#key}: they are not repaired
+ * @param unflushed what earlier runs did not flush; the restart verifies with a snapshot that it reaches the backend
+ */
+public record RestartPlan(
+        String cluster,
+        String shutdown,
+        List<String> backends,
+        List<String> masters,
+        List<String> extras,
+        List<String> leftAlone,
+        List<MachineToStart> machines,
+        List<String> known,
+        List<UnflushedWrites> unflushed)
+        implements StackPlan {
+
+    public static final String VERIFY_FLUSH =
+            "verify with a temporary snapshot that the unflushed data has reached the backend";
+
+    public RestartPlan {
+        backends = List.copyOf(backends);
+        masters = List.copyOf(masters);
+        extras = List.copyOf(extras);
+        leftAlone = List.copyOf(leftAlone);
+        machines = List.copyOf(machines);
+        known = List.copyOf(known);
+        // plans stored by an earlier release lack this field
+        unflushed = unflushed == null ? List.of() : List.copyOf(unflushed);
+    }
+
+    /** A plan without unflushed data. */
+    public RestartPlan(
+            String cluster,
+            String shutdown,
+            List<String> backends,
+            List<String> masters,
+            List<String> extras,
+            List<String> leftAlone,
+            List<MachineToStart> machines,
+            List<String> known) {
+        this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
+    }
+
+    /** Adds guests to start. A guest that the plan has already, on whichever node, is not added. */
+    public RestartPlan withGuests(List<MachineToStart> stopped) {
+        Stream<MachineToStart> more = stopped.stream().filter(guest -> machines.stream()
+                .noneMatch(planned -> planned.name().equals(guest.name())));
+        return new RestartPlan(
+                cluster,
+                shutdown,
+                backends,
+                masters,
+                extras,
+                leftAlone,
+                Stream.concat(machines.stream(), more).toList(),
+                known,
+                unflushed);
+    }
+
+    public RestartPlan withUnflushed(List<UnflushedWrites> data) {
+        return new RestartPlan(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, data);
+    }
+
+    /**
+     * Makes the plan. Deterministic: the same record and inventory give the same plan.
+     *
+     * <p>The master that went down last starts first. Only its broker can start without the others, says the
+     * documentation of RabbitMQ 3.3. A master that never went down comes even before it. Backend nodes are started
+     * whether they were up or not, because everything else depends on them. After a stop of single servers the plan
+     * includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
+     *
+     * @param before the record of the last shutdown; if empty, roles and order come from the inventory
+     */
+    public static RestartPlan of(Cluster cluster, Optional<PastShutdown> before) {
+        List<String> leftAlone = cluster.nodes().stream()
+                .filter(node -> isLeftAlone(node, before))
+                .map(Node::name)
+                .toList();
+        Set<String> known = new TreeSet<>(before.map(PastShutdown::known).orElse(List.of()));
+        leftAlone.forEach(node -> known.addAll(Problem.keysOfMissing(node)));
+        List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
+        List<String> masters = new ArrayList<>(nodesToStart(cluster, OpenVStorage.MASTER, before));
+        masters.sort(Comparator.comparing(node -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0));
+        return new RestartPlan(
+                cluster.name(),
+                before.map(PastShutdown::run).orElse(""),
+                nodesToStart(cluster, OpenVStorage.BACKEND, before),
+                masters,
+                nodesToStart(cluster, OpenVStorage.EXTRA, before),
+                leftAlone,
+                before.map(PastShutdown::machines).orElse(List.of()).stream()
+                        .filter(machine -> cluster.node(machine.node()).isPresent())
+                        .toList(),
+                List.copyOf(known));
+    }
+
+    private static List<String> nodesToStart(Cluster cluster, Role role, Optional<PastShutdown> before) {
+        return cluster.nodes().stream()
+                .filter(node -> role(node, before).equals(role) && !isLeftAlone(node, before))
+                .map(Node::name)
+                .toList();
+    }
+
+    private static boolean isLeftAlone(Node node, Optional<PastShutdown> before) {
+        return before.isPresent()
+                && before.get().foundDown(node.name())
+                && !role(node, before).equals(OpenVStorage.BACKEND);
+    }
+
+    /** Returns the role that the node reported before the shutdown, or else its role in the inventory. */
+    private static Role role(Node node, Optional<PastShutdown> before) {
+        List<Role> roles = OpenVStorage.STACK.roles();
+        for (Role role : roles) {
+            if (before.isPresent() && role.word().equals(before.get().roles().get(node.name()))) {
+                return role;
+            }
+        }
+        return roles.stream().filter(node.roles()::contains).findFirst().orElse(OpenVStorage.EXTRA);
+    }
+
+    /** Returns the plan as rows, one for each node and each virtual machine. */
+    @Override
+    public List<PlannedAct> acts() {
+        List<PlannedAct> acts = new ArrayList<>();
+        backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", PlannedPower.ON)));
+        for (int number = 1; number <= masters.size(); number++) {
+            acts.add(new PlannedAct(masters.get(number - 1), "switch on as master no. " + number, PlannedPower.ON));
+        }
+        extras.forEach(node -> acts.add(new PlannedAct(node, "switch on after the masters", PlannedPower.ON)));
+        leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
+        machines.forEach(
+                machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));
+        unflushed.forEach(data -> acts.add(new PlannedAct(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
+        return acts;
+    }
+
+    /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    @Override
+    public String hash() {
+        Canonical text = new Canonical("quiesce open-vstorage restart plan 1")
+                .add(cluster)
+                .add(shutdown)
+                .list("backends", backends)
+                .list("masters", masters)
+                .list("extras", extras)
+                .list("left alone", leftAlone)
+                .list("known", known)
+                .add("machines")
+                .add(String.valueOf(machines.size()));
+        machines.forEach(machine -> text.add(machine.node()).add(machine.name()));
+        // adds nothing to a plan without such data, so plans stored by an earlier release keep their hash
+        unflushed.forEach(data -> text.list("unflushed on " + data.node(), data.volumes()));
+        return text.sha256();
+    }
+}

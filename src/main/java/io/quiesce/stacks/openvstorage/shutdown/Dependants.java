@@ -1,0 +1,128 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
+import io.quiesce.stacks.openvstorage.volumes.VolumeDependencies.GuestDisk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds the guests, clients and volumes elsewhere that depend on one server. Pure.
+ *
+ * <p>A volume does not follow its guest: framework 2.9 turns the migration off (ovs/lib/storagerouter.py). Another node
+ * takes it over only with fencing (volumedriver 6.17, ObjectRouter::permit_steal_).
+ *
+ * @param owned the keys of the server's volumes
+ */
+record Dependants(Survey survey, Target server, Set<String> owned) {
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>(clients());
+        for (Target other : survey.facts().keySet()) {
+            if (!other.equals(server)) {
+                findings.addAll(guestsOn(other));
+                findings.addAll(metadataOfVolumesOn(other));
+            }
+        }
+        return findings;
+    }
+
+    private List<Finding> guestsOn(Target other) {
+        Map<String, List<String>> used = new TreeMap<>();
+        Map<String, List<String>> unidentified = new TreeMap<>();
+        for (GuestDisk disk : survey.dependenciesOn(other).guestDisks()) {
+            if (mayRun(disk.guest(), other)
+                    && disk.volume().map(owned::contains).orElse(!owned.isEmpty())) {
+                (disk.volume().isPresent() ? used : unidentified)
+                        .computeIfAbsent(disk.guest(), any -> new ArrayList<>())
+                        .add(disk.file());
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        String name = server.node();
+        used.forEach((guest, disks) ->
+                findings.add(blocks(name, ServerCode.GUEST_USES_VOLUMES, guest, other.node(), name, disks)));
+        unidentified.forEach((guest, disks) ->
+                findings.add(needsConsent(name, ServerCode.GUEST_MAY_USE_VOLUMES, guest, other.node(), name, disks)
+                        .ofKind("disks of %s on %s".formatted(guest, other.node()))));
+        return findings;
+    }
+
+    /** A guest that libvirt could not list may run. */
+    private boolean mayRun(String guest, Target node) {
+        return survey.machinesOn(node).isEmpty()
+                || survey.machinesToStop(node).stream()
+                        .anyMatch(machine -> machine.name().equals(guest));
+    }
+
+    /** A client may reach the server's volumes through any node. {@link VPoolFindings} has outsiders at the server itself. */
+    private List<Finding> clients() {
+        List<Finding> findings = new ArrayList<>();
+        Map<Target, Set<String>> usesByNode = new TreeMap<>();
+        Map<String, String> names = survey.diskNames();
+        for (Target portal : survey.facts().keySet()) {
+            for (EdgeClient client : survey.edgeClients(portal)) {
+                String key = client.vpool() + "/" + client.volume();
+                String volume = names.getOrDefault(key, key);
+                Optional<Target> node = survey.nodeAt(client.address(), portal);
+                if (node.isPresent() && (portal.equals(server) || owned.contains(key))) {
+                    usesByNode
+                            .computeIfAbsent(node.get(), any -> new TreeSet<>())
+                            .add(volume);
+                } else if (!portal.equals(server) && owned.contains(key)) {
+                    findings.add(needsConsent(
+                                    server.node(),
+                                    ServerCode.OUTSIDE_CLIENT_USES_VOLUME,
+                                    client.address(),
+                                    volume,
+                                    server.node())
+                            .ofKind("client %s of %s".formatted(client.address(), key)));
+                }
+            }
+        }
+        for (String address : survey.nfsClients(server).asOptional().orElse(Set.of())) {
+            survey.nodeAt(address, server).ifPresent(node -> usesByNode
+                    .computeIfAbsent(node, any -> new TreeSet<>())
+                    .add("NFS"));
+        }
+        usesByNode.remove(server);
+        usesByNode.forEach((node, uses) ->
+                findings.add(blocks(server.node(), ServerCode.NODE_USES_STORAGE, node.node(), server.node(), uses)));
+        return findings;
+    }
+
+    /** The volume tries its slaves in turn, and fails if none works (MDSMetaDataStore::do_failover_). */
+    private List<Finding> metadataOfVolumesOn(Target owner) {
+        List<Finding> findings = new ArrayList<>();
+        Map<String, String> names = survey.diskNames();
+        survey.dependenciesOn(owner).metadataServers().forEach((key, addresses) -> {
+            if (survey.nodeAt(addresses.get(0), owner).equals(Optional.of(server))) {
+                boolean hasSlave = addresses.stream()
+                        .flatMap(address -> survey.nodeAt(address, owner).stream())
+                        .anyMatch(node -> !node.equals(server) && runsVolumedriverOf(key, node));
+                ServerCode code = hasSlave ? ServerCode.METADATA_FAILS_OVER : ServerCode.METADATA_WITHOUT_SLAVE;
+                findings.add(
+                        needsConsent(server.node(), code, names.getOrDefault(key, key), owner.node(), server.node())
+                                .ofKind(code + " " + key));
+            }
+        });
+        return findings;
+    }
+
+    /** A metadata server is a part of its vPool's volumedriver. */
+    private boolean runsVolumedriverOf(String volume, Target node) {
+        String vpool = volume.substring(0, volume.indexOf('/'));
+        return survey.volumesOn(node)
+                .filter(report -> report.listed().contains(vpool))
+                .isPresent();
+    }
+}

@@ -1,0 +1,55 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Derives from a survey the findings for rebooting one node: those for stopping it, and a few more. Pure. */
+public record RebootFindings(Survey survey, Target node) {
+
+    /** All findings, the gravest first. */
+    public List<Finding> all(RebootPlan plan, QuorumVerdict quorum) {
+        List<Finding> findings = new ArrayList<>(ServerFindings.of(survey, node, true, quorum));
+        findings.removeIf(finding -> ServerCode.BACKEND_NODE.id().equals(finding.code()));
+        findings.addAll(faultsOfOthers());
+        if (survey.holdsDisks(node)) {
+            findings.add(needsConsent(node.node(), RebootCode.HOLDS_DISKS));
+        }
+        if (!plan.leftOff().isEmpty()) {
+            findings.add(informs(node.node(), RebootCode.LEFT_OFF, plan.leftOff()));
+        }
+        return findings.stream().sorted().distinct().toList();
+    }
+
+    /** Returns those of these guests that the node has, and that are off. */
+    public List<String> stillOff(List<String> guests) {
+        return survey.machinesOn(node).map(MachineListing::machines).orElse(List.of()).stream()
+                .filter(VirtualMachine::stopped)
+                .map(VirtualMachine::name)
+                .filter(guests::contains)
+                .sorted()
+                .toList();
+    }
+
+    /** One finding for each fault, so that a series goes on when one has passed, and asks when one is new. */
+    public List<Finding> faultsOfOthers() {
+        Set<String> keys = survey.problemKeys();
+        List<Finding> findings = new ArrayList<>();
+        for (Target other : survey.facts().keySet()) {
+            String prefix = other.node() + "/";
+            keys.stream()
+                    .filter(key -> !other.equals(node) && key.startsWith(prefix))
+                    .map(key -> needsConsent(other.node(), RebootCode.OLD_FAULT, key.substring(prefix.length())))
+                    .forEach(findings::add);
+        }
+        return findings;
+    }
+}

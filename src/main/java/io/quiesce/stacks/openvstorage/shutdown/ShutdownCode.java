@@ -1,0 +1,80 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings about the nodes, virtual machines, Arakoon and RabbitMQ before a shutdown. */
+public enum ShutdownCode implements FindingCode {
+    OFF_ALREADY("The node is off already: its port is closed and its power is off. It is left out, and what only it"
+            + " held is not flushed."),
+    NOT_PROBED("The node was not looked at."),
+    ETCD_RELEASE("Its configuration lies in etcd, as in the releases 2.7.0 to 2.7.2 of Open vStorage. Quiesce works"
+            + " with 2.6 and with later ones."),
+    UNKNOWN_RELEASE("Neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there: the release of Open vStorage is"
+            + " not known, so no command can be chosen."),
+    NO_MASTER("No node says that it is a master."),
+    NO_VIRSH("There is no virsh on the node: virtual machines could not be looked for."),
+    NODE_UNREAD("The node could not be looked at: {reason}.", "reason"),
+    LITTLE_SPACE("Only {freePercent}% of the root file system are free.", "freePercent"),
+    VPOOL_NOT_IN_INVENTORY(
+            "The node serves the vPool {vpool}, which the inventory does not have: nothing of it is flushed.", "vpool"),
+    VMS_UNREAD("Whether virtual machines run is not known: {reason}.", "reason"),
+    ARAKOON_UNREAD("How the Arakoon members are is not known here: {reason}.", "reason"),
+    ARAKOON_OUT_OF_STEP("Not every member is in step; {troubles}.", "troubles"),
+    SERVICES_DOWN("Not running: {services}.", "services"),
+    VPOOL_STALE("The vPool {vpool} does not answer here.", "vpool"),
+    VPOOL_NOT_MOUNTED("The vPool {vpool} is not mounted here.", "vpool"),
+    UNKNOWN_ROLE("The role of the node is not known: {source}.", "source"),
+    OTHER_ROLE(
+            "The inventory says {inventoryRoles: and }, the node says {role} ({source}); the plan follows the"
+                    + " node.",
+            "inventoryRoles",
+            "role",
+            "source"),
+    VM_SAVED_TO_DISK(
+            "The virtual machine {vm} is saved to disk with its memory, not shut down: what its guest had not"
+                    + " written is in no volume.",
+            "vm"),
+    VM_CANNOT_BE_ASKED("The virtual machine {vm} is {state}: it cannot be asked to shut down.", "vm", "state"),
+    VM_SHUTTING_DOWN("The virtual machine {vm} is shutting down already.", "vm"),
+    VMS_RUN(
+            "{count|1 virtual machine is|# virtual machines are} running. If one ignores the request to shut"
+                    + " down, you are asked.",
+            "count"),
+    VMS_LEFT_OUT(
+            "{vms|1 virtual machine there is|# virtual machines there are} not stopped, and"
+                    + " {volumes|1 volume is|# volumes are} not flushed. They lose their storage when the masters go off.",
+            "vms",
+            "volumes"),
+    VOLUMES_LEFT_OUT(
+            "{vms|1 virtual machine there is|# virtual machines there are} not stopped, and"
+                    + " {volumes|1 volume is|# volumes are} not flushed. They lose their storage when the masters go off."
+                    + " An approver who did not start the run has to agree to this.",
+            "vms",
+            "volumes"),
+    ARAKOON_WITHOUT_MASTER("The cluster has no master[; {troubles}].", "troubles"),
+    RABBITMQ_UNREAD("RabbitMQ did not answer: {reason}.", "reason"),
+    RABBITMQ_STOPPED("The broker of RabbitMQ is stopped: {reason}", "reason"),
+    RABBITMQ_DOWN("RabbitMQ is down: {reason}", "reason"),
+    RABBITMQ_NOT_ALLOWED("RabbitMQ could not be asked: {reason}", "reason"),
+    RABBITMQ_PARTITIONED("RabbitMQ is partitioned: {partitions}.", "partitions"),
+    RABBITMQ_MISSES_NODES("RabbitMQ misses {nodes}.", "nodes"),
+    RABBITMQ_ALARM("RabbitMQ has an alarm: {alarms}.", "alarms");
+
+    private final FindingTemplate template;
+
+    ShutdownCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "openvstorage.shutdown";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

@@ -1,0 +1,267 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedPower;
+import io.quiesce.core.facts.StackPlan;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The plan of a shutdown, node by node. It stops the machines and flushes the pools. Then it powers off the extras
+ * together, the masters one by one and, on request, the backends. A plan for one server touches no other node.
+ *
+ * @param server the one node to stop; empty for a shutdown of the whole environment
+ * @param machines the virtual machines to stop, with the details that the restart needs
+ * @param pools which node flushes which vPool, and the volumes it owned when the plan was made
+ * @param notFlushed volumes that currently cannot be flushed; a person is asked about them again at the flush
+ * @param extras powered off together
+ * @param masters powered off one by one in this order; the restart uses the reverse order
+ * @param backends powered off together at the end; empty if they stay on
+ * @param unknown nodes that are not off, but did not answer or reported no role or machine id. A plan with such a node
+ *     cannot be approved.
+ * @param disks the display name of each volume, by {@code vpool/id}; affects neither the acts nor the hash
+ * @param leftOut the nodes and vPools that a person excluded at the start, and their volumes as {@code vpool/id}
+ */
+public record ShutdownPlan(
+        String cluster,
+        String server,
+        List<MachineToStop> machines,
+        List<PoolToFlush> pools,
+        List<Unflushed> notFlushed,
+        List<NodeToPowerOff> extras,
+        List<NodeToPowerOff> masters,
+        List<NodeToPowerOff> backends,
+        List<String> unknown,
+        Map<String, String> disks,
+        List<String> leftOut)
+        implements StackPlan {
+
+    public ShutdownPlan {
+        machines = List.copyOf(machines);
+        pools = List.copyOf(pools);
+        notFlushed = List.copyOf(notFlushed);
+        extras = List.copyOf(extras);
+        masters = List.copyOf(masters);
+        backends = List.copyOf(backends);
+        unknown = List.copyOf(unknown);
+        // plans stored by an earlier release lack these two fields
+        disks = disks == null ? Map.of() : Map.copyOf(disks);
+        leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
+    }
+
+    /** A volume, as {@code vpool/id}, and its state. */
+    public record Unflushed(String volume, String state) {
+
+        String vpool() {
+            return volume.substring(0, Math.max(0, volume.indexOf('/')));
+        }
+    }
+
+    /**
+     * Makes the plan from a fresh survey. Deterministic: the same survey gives the same plan.
+     *
+     * <p>The masters that lead the fewest Arakoon clusters go first, because stopping a leader causes an election. Ties
+     * keep the inventory's order.
+     */
+    public static ShutdownPlan of(Survey survey, boolean powerOffBackend) {
+        VolumeSample sample = survey.volumeSample();
+        List<Target> masters = new ArrayList<>(survey.withRole(OpenVStorage.MASTER));
+        masters.sort(Comparator.comparing(survey::ledClusters));
+        return new ShutdownPlan(
+                survey.cluster().name(),
+                "",
+                machines(survey),
+                pools(survey, sample),
+                unflushed(sample),
+                entries(survey, survey.withRole(OpenVStorage.EXTRA)),
+                entries(survey, masters),
+                powerOffBackend ? entries(survey, survey.withRole(OpenVStorage.BACKEND)) : List.of(),
+                unidentifiedNodes(survey),
+                survey.diskNames(),
+                List.of());
+    }
+
+    /**
+     * Makes the plan for stopping one extra or master. For any other or an unknown role, the plan powers nothing off.
+     * Deterministic, like {@link #of}.
+     */
+    public static ShutdownPlan ofServer(Survey survey, Target server) {
+        ShutdownPlan whole = of(survey, false);
+        String node = server.node();
+        VolumeSample own = survey.ownVolumes(server);
+        return new ShutdownPlan(
+                whole.cluster(),
+                node,
+                only(whole.machines(), vm -> vm.node().equals(node)),
+                only(whole.pools(), pool -> pool.node().equals(node)),
+                unflushed(own),
+                only(whole.extras(), entry -> entry.node().equals(node)),
+                only(whole.masters(), entry -> entry.node().equals(node)),
+                List.of(),
+                only(whole.unknown(), node::equals),
+                whole.disks(),
+                List.of());
+    }
+
+    /**
+     * Returns a copy without the nodes and vPools that a person excluded. An excluded node stays on, and nothing on it
+     * is stopped or flushed. An excluded vPool is not flushed, but its nodes are still powered off.
+     *
+     * @param names the names of the excluded nodes and vPools
+     */
+    public ShutdownPlan without(Set<String> names) {
+        if (names.isEmpty()) {
+            return this;
+        }
+        Predicate<PoolToFlush> isExcluded = pool -> names.contains(pool.node()) || names.contains(pool.vpool());
+        Set<String> excluded = new TreeSet<>(names);
+        for (PoolToFlush pool : only(pools, isExcluded)) {
+            pool.volumes().forEach(volume -> excluded.add(pool.vpool() + "/" + volume));
+        }
+        return new ShutdownPlan(
+                cluster,
+                server,
+                only(machines, one -> !names.contains(one.node())),
+                only(pools, isExcluded.negate()),
+                only(notFlushed, one -> !excluded.contains(one.volume()) && !names.contains(one.vpool())),
+                only(extras, one -> !names.contains(one.node())),
+                only(masters, one -> !names.contains(one.node())),
+                only(backends, one -> !names.contains(one.node())),
+                only(unknown, node -> !names.contains(node)),
+                disks,
+                List.copyOf(excluded));
+    }
+
+    /** Returns the display names of the volumes that a person excluded at the start. */
+    public List<String> disksLeftOut() {
+        return leftOut.stream()
+                .filter(name -> name.contains("/"))
+                .map(volume -> disks.getOrDefault(volume, volume))
+                .toList();
+    }
+
+    /** Whether this is about one server and not about the whole environment. */
+    public boolean ofOneServer() {
+        return !server.isEmpty();
+    }
+
+    private static List<Unflushed> unflushed(VolumeSample sample) {
+        return sample.stuck(Set.of()).stream()
+                .map(volume -> new Unflushed(volume.key(), volume.state().word()))
+                .toList();
+    }
+
+    private static List<MachineToStop> machines(Survey survey) {
+        List<MachineToStop> machines = new ArrayList<>();
+        for (Target target : OpenVStorage.targets(survey.cluster())) {
+            survey.machinesToStop(target).stream()
+                    .sorted(Comparator.comparing(VirtualMachine::name))
+                    .map(vm -> new MachineToStop(
+                            target.node(), vm.name(), vm.state().word(), vm.autostart()))
+                    .forEach(machines::add);
+        }
+        return machines;
+    }
+
+    private static List<PoolToFlush> pools(Survey survey, VolumeSample sample) {
+        Map<Target, List<Volume>> owned = Flush.flushableByOwner(sample);
+        List<PoolToFlush> pools = new ArrayList<>();
+        Map<Target, List<VPoolAccess>> accesses =
+                Flush.accessesByNode(survey.facts(), survey.cluster().vpools());
+        for (Target target : OpenVStorage.targets(survey.cluster())) {
+            for (VPoolAccess access : accesses.getOrDefault(target, List.of())) {
+                List<String> ids = owned.getOrDefault(target, List.of()).stream()
+                        .filter(volume -> volume.vpool().equals(access.vpool()))
+                        .map(Volume::id)
+                        .sorted()
+                        .toList();
+                pools.add(new PoolToFlush(target.node(), access.vpool(), access.config(), access.storagedriver(), ids));
+            }
+        }
+        return pools;
+    }
+
+    private static List<NodeToPowerOff> entries(Survey survey, List<Target> targets) {
+        List<NodeToPowerOff> entries = new ArrayList<>();
+        for (Target target : targets) {
+            survey.machineId(target).ifPresent(id -> entries.add(new NodeToPowerOff(target.node(), id)));
+        }
+        return entries;
+    }
+
+    private static List<String> unidentifiedNodes(Survey survey) {
+        return OpenVStorage.targets(survey.cluster()).stream()
+                .filter(target -> !survey.off().contains(target))
+                .filter(target -> survey.machineId(target).isEmpty()
+                        || survey.factsOf(target).flatMap(NodeFacts::role).isEmpty())
+                .map(Target::node)
+                .toList();
+    }
+
+    /** Returns the plan as rows, one for each virtual machine, volume and node. */
+    @Override
+    public List<PlannedAct> acts() {
+        List<PlannedAct> acts = new ArrayList<>();
+        machines.forEach(machine -> acts.add(new PlannedAct(
+                machine.node(), "stop the virtual machine %s (%s)".formatted(machine.name(), machine.state()))));
+        pools.forEach(pool -> pool.volumes()
+                .forEach(volume -> acts.add(
+                        new PlannedAct(pool.node(), "flush the volume %s/%s".formatted(pool.vpool(), volume)))));
+        notFlushed.forEach(
+                volume -> acts.add(new PlannedAct(volume.volume(), "leave the volume unflushed: " + volume.state())));
+        extras.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
+        for (int number = 1; number <= masters.size(); number++) {
+            acts.add(new PlannedAct(
+                    masters.get(number - 1).node(), "power off as master no. " + number, PlannedPower.OFF));
+        }
+        backends.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
+        return acts;
+    }
+
+    /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
+    @Override
+    public String hash() {
+        Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2");
+        text.add(cluster).add(server).add("machines").add(String.valueOf(machines.size()));
+        machines.forEach(
+                vm -> text.add(vm.node()).add(vm.name()).add(vm.state()).add(String.valueOf(vm.autostart())));
+        text.add("pools").add(String.valueOf(pools.size()));
+        pools.forEach(pool ->
+                text.add(pool.node()).add(pool.vpool()).add(pool.config()).list(pool.storagedriver(), pool.volumes()));
+        text.add("not flushed").add(String.valueOf(notFlushed.size()));
+        notFlushed.forEach(volume -> text.add(volume.volume()).add(volume.state()));
+        addNodes(text, "extras", extras);
+        addNodes(text, "masters", masters);
+        addNodes(text, "backends", backends);
+        text.list("unknown", unknown);
+        // an empty list is omitted, so that plans stored by an earlier release keep their hash
+        if (!leftOut.isEmpty()) {
+            text.list("left out", leftOut);
+        }
+        return text.sha256();
+    }
+
+    private static void addNodes(Canonical text, String kind, List<NodeToPowerOff> nodes) {
+        text.add(kind).add(String.valueOf(nodes.size()));
+        nodes.forEach(entry -> text.add(entry.node()).add(entry.machineId()));
+    }
+
+    private static <T> List<T> only(List<T> entries, Predicate<T> condition) {
+        return entries.stream().filter(condition).toList();
+    }
+}

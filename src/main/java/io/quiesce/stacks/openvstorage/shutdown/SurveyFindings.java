@@ -1,0 +1,214 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Reading.Read;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.Role;
+import io.quiesce.inventory.VPool;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonCensus;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonCluster;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonMember;
+import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.ReleaseEra;
+import io.quiesce.stacks.openvstorage.node.ServiceUnit;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Decides what a survey means for a shutdown, of the whole environment or of one server. Pure. */
+public final class SurveyFindings {
+
+    private final Survey survey;
+
+    private final List<Finding> findings = new ArrayList<>();
+
+    private SurveyFindings(Survey survey) {
+        this.survey = survey;
+    }
+
+    /** All findings, the gravest first. Identity and clock belong to the host check of all stacks. */
+    public static List<Finding> of(Survey survey) {
+        SurveyFindings rules = new SurveyFindings(survey);
+        rules.checkNodes(OpenVStorage.targets(survey.cluster()), survey.volumeSample());
+        rules.checkThatAMasterExists();
+        rules.checkArakoon();
+        rules.checkRabbitMq();
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    /** Judges one server by itself. {@link ServerFindings} checks whether the other nodes can do without it. */
+    static List<Finding> about(Survey survey, Target server) {
+        SurveyFindings rules = new SurveyFindings(survey);
+        rules.checkNodes(List.of(server), survey.ownVolumes(server));
+        return rules.findings;
+    }
+
+    private void checkNodes(List<Target> leaving, VolumeSample volumes) {
+        for (Target target : leaving) {
+            checkAnswer(target);
+            survey.factsOf(target).ifPresent(facts -> checkFacts(target.node(), facts));
+            checkMachines(target);
+        }
+        countRunningMachines(leaving);
+        findings.addAll(VPoolFindings.of(survey, leaving, volumes));
+    }
+
+    private void checkAnswer(Target target) {
+        Reading<NodeFacts> reading = survey.nodes().get(target);
+        if (survey.off().contains(target)) {
+            findings.add(needsConsent(target.node(), ShutdownCode.OFF_ALREADY));
+        } else if (reading == null) {
+            findings.add(blocks(target.node(), ShutdownCode.NOT_PROBED));
+        } else if (reading instanceof NotRead<NodeFacts> failed) {
+            findings.add(blocks(target.node(), ShutdownCode.NODE_UNREAD, failed.why()));
+        }
+    }
+
+    private void checkFacts(String node, NodeFacts facts) {
+        checkRelease(node, facts);
+        checkRootDisk(node, facts.rootFreePercent());
+        checkServices(node, facts.services());
+        checkVPoolsAreInInventory(node, facts);
+        checkMounts(node, facts);
+        survey.cluster().node(node).ifPresent(inInventory -> checkRole(inInventory, facts));
+    }
+
+    private void checkRelease(String node, NodeFacts facts) {
+        if (facts.era() == ReleaseEra.UNKNOWN) {
+            findings.add(blocks(node, facts.hasEtcd() ? ShutdownCode.ETCD_RELEASE : ShutdownCode.UNKNOWN_RELEASE));
+        }
+    }
+
+    private void checkRootDisk(String node, int freePercent) {
+        if (freePercent < NodeFacts.ROOT_FREE_PERCENT) {
+            findings.add(informs(node, ShutdownCode.LITTLE_SPACE, freePercent));
+        }
+    }
+
+    private void checkServices(String node, List<ServiceUnit> units) {
+        List<String> down = units.stream()
+                .filter(unit -> !unit.running())
+                .map(unit -> unit.name() + " (" + unit.state() + ")")
+                .toList();
+        if (!down.isEmpty()) {
+            findings.add(informs(node, ShutdownCode.SERVICES_DOWN, down));
+        }
+    }
+
+    private void checkVPoolsAreInInventory(String node, NodeFacts facts) {
+        for (String vpool : facts.servedVPools()) {
+            if (survey.cluster().vpools().stream().map(VPool::name).noneMatch(vpool::equals)) {
+                findings.add(needsConsent(node, ShutdownCode.VPOOL_NOT_IN_INVENTORY, vpool));
+            }
+        }
+    }
+
+    private void checkMounts(String node, NodeFacts facts) {
+        facts.vpools().forEach((vpool, mount) -> {
+            if (mount != MountStatus.MOUNTED && facts.serves(vpool)) {
+                ShutdownCode code =
+                        mount == MountStatus.STALE ? ShutdownCode.VPOOL_STALE : ShutdownCode.VPOOL_NOT_MOUNTED;
+                findings.add(informs(node, code, vpool));
+            }
+        });
+    }
+
+    private void checkRole(Node node, NodeFacts facts) {
+        if (facts.role().isEmpty()) {
+            findings.add(blocks(node.name(), ShutdownCode.UNKNOWN_ROLE, facts.roleSource()));
+        } else if (!node.roles().contains(facts.role().get())) {
+            List<String> roles = node.roles().stream().map(Role::word).sorted().toList();
+            findings.add(needsConsent(
+                    node.name(),
+                    ShutdownCode.OTHER_ROLE,
+                    roles,
+                    facts.role().get().word(),
+                    facts.roleSource()));
+        }
+    }
+
+    private void checkThatAMasterExists() {
+        if (survey.withRole(OpenVStorage.MASTER).isEmpty()) {
+            findings.add(blocks(survey.cluster().name(), ShutdownCode.NO_MASTER));
+        }
+    }
+
+    private void checkMachines(Target target) {
+        Reading<MachineListing> reading = survey.machines().get(target);
+        if (reading instanceof NotRead<MachineListing> failed) {
+            findings.add(blocks(target.node(), ShutdownCode.VMS_UNREAD, failed.why()));
+        } else if (reading instanceof Read<MachineListing> listed) {
+            if (!listed.value().libvirt()) {
+                findings.add(informs(target.node(), ShutdownCode.NO_VIRSH));
+            }
+            listed.value().machines().forEach(machine -> checkMachine(target.node(), machine));
+        }
+    }
+
+    private void checkMachine(String node, VirtualMachine machine) {
+        if (machine.managedSave()) {
+            findings.add(needsConsent(node, ShutdownCode.VM_SAVED_TO_DISK, machine.name()));
+        }
+        switch (machine.state()) {
+            case PAUSED, PMSUSPENDED, CRASHED, IDLE, NO_STATE ->
+                findings.add(needsConsent(
+                        node,
+                        ShutdownCode.VM_CANNOT_BE_ASKED,
+                        machine.name(),
+                        machine.state().word()));
+            case IN_SHUTDOWN -> findings.add(informs(node, ShutdownCode.VM_SHUTTING_DOWN, machine.name()));
+            case RUNNING, SHUT_OFF -> {}
+        }
+    }
+
+    private void countRunningMachines(List<Target> leaving) {
+        int running = leaving.stream()
+                .mapToInt(node -> survey.machinesToStop(node).size())
+                .sum();
+        if (running > 0) {
+            findings.add(informs(survey.cluster().name(), ShutdownCode.VMS_RUN, running));
+        }
+    }
+
+    private void checkArakoon() {
+        NodeReadings.failures(survey.arakoon())
+                .forEach((target, why) -> findings.add(needsConsent(target.node(), ShutdownCode.ARAKOON_UNREAD, why)
+                        .ofKind("arakoon")));
+        ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()).forEach(this::checkMembers);
+    }
+
+    /** Skips members that did not answer: another finding reports their nodes. */
+    private void checkMembers(ArakoonCluster arakoon) {
+        String subject = "arakoon " + arakoon.name();
+        Set<String> troubles = arakoon.unhealthyMembers()
+                .filter(member -> member.state().isPresent())
+                .map(ArakoonMember::troubleSentence)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (arakoon.master().isEmpty()) {
+            findings.add(needsConsent(subject, ShutdownCode.ARAKOON_WITHOUT_MASTER, troubles)
+                    .ofKind("no master"));
+        } else if (!troubles.isEmpty()) {
+            findings.add(informs(subject, ShutdownCode.ARAKOON_OUT_OF_STEP, troubles));
+        }
+    }
+
+    /** No state of RabbitMQ stands in the way of a shutdown. */
+    private void checkRabbitMq() {
+        survey.rabbit().forEach((target, state) -> findings.addAll(RabbitFindings.of(target.node(), state)));
+    }
+}

@@ -1,0 +1,56 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import io.quiesce.core.facts.Naming;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What one node may hold that a shutdown did not get into the backend. Stored with the plan of a restart.
+ *
+ * @param node empty if it is not known which nodes ran these volumes
+ * @param volumes as {@code vpool/id}
+ * @param disks the names by which people know these volumes
+ * @param bytes an upper bound of the size; 0 if the volumedriver reported none
+ */
+public record UnflushedWrites(String node, List<String> volumes, List<String> disks, long bytes) {
+
+    /** The topic of the {@link io.quiesce.core.facts.Caution} about such data. */
+    public static final String TOPIC = "unflushed-data";
+
+    private static final int NAMED = 5;
+
+    public UnflushedWrites {
+        volumes = List.copyOf(volumes);
+        disks = List.copyOf(disks);
+    }
+
+    /** Adds what another run left on the same node. */
+    public UnflushedWrites and(UnflushedWrites more) {
+        return new UnflushedWrites(
+                node,
+                union(volumes, more.volumes),
+                union(disks, more.disks),
+                bytes == 0 || more.bytes == 0 ? 0 : bytes + more.bytes);
+    }
+
+    private static List<String> union(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    /** Names the node, as the start of a sentence. */
+    public String holder() {
+        return node.isEmpty() ? "Any storage node" : node;
+    }
+
+    /** Such as {@code up to 736 MiB of db01.raw}. */
+    public String what() {
+        return (bytes == 0 ? "the last writes to " : "up to " + Naming.size(bytes) + " of ")
+                + Naming.firstFew(disks, NAMED);
+    }
+
+    /** What people must know until a restart has seen the data in the backend. */
+    public String warning() {
+        return "%s may hold data that is not in the backend: %s. Keep its disks, and start these virtual machines nowhere else."
+                .formatted(holder(), what());
+    }
+}

@@ -1,0 +1,74 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Templates get no snapshot. A volume that cannot be flushed, such as a halted one, does not count as "not flushed
+ * yet". The step fails instead, and a person decides.
+ */
+@Described(
+        name = "Begin flush",
+        version = 2,
+        text = "The step makes one snapshot of each volume of the approved plan, on the node that owns "
+                + "the volume. When a snapshot is in the backend, all data written before it is there too.",
+        destructive = true,
+        plan = true,
+        owes = "deleteSnapshots")
+@Component
+public final class BeginFlush implements Step {
+
+    private final FlushPhase phase;
+    private final ShutdownRecords records;
+    private final Decisions decisions;
+
+    BeginFlush(FlushPhase phase, ShutdownRecords records, Decisions decisions) {
+        this.phase = phase;
+        this.records = records;
+        this.decisions = decisions;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushPhase.STEPS))) {
+            Outcome removed = phase.run(context, name(), Volumes::end, ended -> Outcome.done());
+            if (!(removed instanceof Outcome.Done)) {
+                return removed;
+            }
+        }
+        records.change(runId, record -> record.withFlushed(true));
+        return phase.run(context, name(), Volumes::begin, begun -> {
+            // a guest that has started since the stop writes after its snapshot, and may be gone again at the power-off
+            if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
+                    .running()
+                    .isEmpty()) {
+                records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE));
+            }
+            List<Volume> stuck = begun.sample().stuck(begun.leftOut());
+            if (stuck.isEmpty()) {
+                return Outcome.done();
+            }
+            return Outcome.failed(FlushSentences.stuck(name(), begun, stuck));
+        });
+    }
+
+    /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
+    static boolean isRetry(ShutdownRecord record, Optional<Decision> last) {
+        return record.flushed()
+                && last.filter(decision -> decision.is(Decision.RETRY)).isPresent();
+    }
+}

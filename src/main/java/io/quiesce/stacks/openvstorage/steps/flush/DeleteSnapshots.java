@@ -1,0 +1,51 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Delete snapshots",
+        text = "Deletes every snapshot that this run made and checks that it is gone.",
+        destructive = true,
+        plan = true)
+@Component
+public final class DeleteSnapshots implements Step {
+
+    private final FlushPhase phase;
+    private final ShutdownRecords records;
+    private final FlushConsents consents;
+
+    DeleteSnapshots(FlushPhase phase, ShutdownRecords records, FlushConsents consents) {
+        this.phase = phase;
+        this.records = records;
+        this.consents = consents;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        if (consents.isCutShortBeyondConsent(context.runId())) {
+            // the power-off would refuse as well, but from there no way leads back to the flush
+            return Outcome.failed(FlushSentences.beyondConsent(name()));
+        }
+        return phase.run(context, name(), Volumes::end, ended -> {
+            List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
+            if (!left.isEmpty()) {
+                // another try may delete them
+                return Outcome.disturbed(FlushSentences.undeleted(name(), ended, left));
+            }
+            // a node can be silent here only if people left it out
+            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(context.runId()))
+                    .forEach(context::note);
+            records.change(context.runId(), record -> record.withFlushed(false));
+            return Outcome.done();
+        });
+    }
+}

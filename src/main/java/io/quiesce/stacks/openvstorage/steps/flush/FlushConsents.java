@@ -1,0 +1,59 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.ListedObject;
+import io.quiesce.record.transcript.decisions.ObjectLists;
+import io.quiesce.run.step.Step;
+import io.quiesce.steps.drain.Drains;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads the {@link FlushConsent} of a run. */
+@Component
+public final class FlushConsents {
+
+    private final Decisions decisions;
+    private final ObjectLists lists;
+    private final Transcript transcript;
+    private final Drains drains;
+
+    FlushConsents(Decisions decisions, ObjectLists lists, Transcript transcript, Drains drains) {
+        this.decisions = decisions;
+        this.lists = lists;
+        this.transcript = transcript;
+        this.drains = drains;
+    }
+
+    /** @param samples the samples of the run's flush, oldest first */
+    public FlushConsent of(String runId, List<Sample> samples) {
+        if (samples.isEmpty()) {
+            return FlushConsent.NONE;
+        }
+        Set<String> covered = decisions.objects(
+                runId,
+                decision -> decision.isConfirmed(Decision.PROCEED)
+                        && decision.step().equals(Step.beanOf(SampleFlush.class)));
+        // an earlier release stored no list beside its samples
+        Stream<String> unflushed = lists.latest(runId, SampleFlush.DRAIN)
+                .map(list -> list.objects().stream().map(ListedObject::key))
+                .orElseGet(() ->
+                        drains.read(samples.get(samples.size() - 1)).stream().map(row -> row.what()));
+        return new FlushConsent(covered, unflushed.collect(Collectors.toSet()));
+    }
+
+    /** Whether people have just cut the flush short, although it has volumes left that they were not asked about. */
+    boolean isCutShortBeyondConsent(String runId) {
+        List<Sample> samples = transcript.samples(runId, SampleFlush.DRAIN);
+        return decisions
+                        .latest(runId, any -> true)
+                        .filter(decision -> decision.isConfirmed(Decision.PROCEED))
+                        .isPresent()
+                && (samples.isEmpty() || of(runId, samples).uncovered(samples.get(samples.size() - 1)) > 0);
+    }
+}

@@ -1,0 +1,113 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.VOLUMES_STUCK;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.VPOOL_NOT_LISTED;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.run.step.Failure;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushAnswers;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.support.Failures;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Words the progress and the failures of a flush. */
+final class FlushSentences {
+
+    private static final int MAX_LISTED = 20;
+
+    private FlushSentences() {}
+
+    static Failure silentNodes(String step, Map<Target, String> reasons) {
+        return Failures.onNodes(
+                NO_ANSWER, step, reasons, "The volumes that only these nodes own are not flushed, whatever they hold.");
+    }
+
+    static Failure silentPools(String step, Set<String> vpools) {
+        return Failure.of(
+                        VPOOL_NOT_LISTED, step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
+                .withObjects(List.copyOf(vpools))
+                .skippedBy("Nothing of these vPools is flushed, whatever they hold.");
+    }
+
+    static Failure stuck(String step, FlushAnswers answers, List<Volume> volumes) {
+        String text = "%s cannot be flushed as things stand: %s."
+                .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
+        return Failure.of(VOLUMES_STUCK, step, text)
+                .withObjects(volumes.stream().map(Volume::key).toList())
+                .skippedBy(
+                        "These volumes are not flushed. What was written to them last stays on the node that owned them.");
+    }
+
+    static Failure undeleted(String step, FlushAnswers answers, List<Volume> volumes) {
+        String text = "The snapshot of this run could not be deleted on %s: %s."
+                .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
+        return Failure.of(SNAPSHOTS_LEFT, step, text)
+                .withObjects(volumes.stream().map(Volume::key).toList())
+                .skippedBy("The snapshot may stay on these volumes until somebody deletes it.");
+    }
+
+    static List<String> snapshotsOnSilentNodes(VolumeSample sample, String snapshot) {
+        return sample.notRead().entrySet().stream()
+                .map(node -> "%s: snapshots named %s may be left: %s"
+                        .formatted(node.getKey().node(), snapshot, node.getValue()))
+                .toList();
+    }
+
+    static String listing(FlushAnswers answers, List<Volume> volumes) {
+        return volumes.stream()
+                .limit(MAX_LISTED)
+                .map(volume -> label(answers.plan(), volume) + " on " + owner(answers.sample(), volume) + ": "
+                        + volume.state().word()
+                        + volume.why().map(reason -> " (" + reason + ")").orElse(""))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String label(ShutdownPlan plan, Volume volume) {
+        String disk = plan.disks().get(volume.key());
+        return disk == null ? volume.key() : "%s, %s,".formatted(disk, volume.key());
+    }
+
+    /** Describes the progress of the nodes that answer. The sentence is added to the failure about silent nodes. */
+    static String progressOfOthers(VolumeSample sample, Set<String> leftOut) {
+        long left = sample.unflushedVolumes(leftOut).stream()
+                .filter(volume -> sample.holders().containsKey(volume.key()))
+                .count();
+        return left == 0
+                ? "All volumes of the nodes that answer are in the backend."
+                : "The nodes that answer go on with their flush: %s %s not in the backend yet."
+                        .formatted(Naming.counted(left, "volume"), Naming.verb(left, "is", "are"));
+    }
+
+    /** Words the state for the operator who waits for the flush. */
+    static String stateText(VolumeState state) {
+        return switch (state) {
+            case BEGUN, PENDING -> "on its way to the backend";
+            case RETRY -> "waits for an earlier snapshot";
+            case PRESENT, MISSING -> "no snapshot yet";
+            default -> state.word();
+        };
+    }
+
+    static String owner(VolumeSample sample, Volume volume) {
+        Target holder = sample.holders().get(volume.key());
+        return holder == null ? volume.owner().orElse("unknown owner") : holder.node();
+    }
+
+    static Failure beyondConsent(String step) {
+        return Failure.of(
+                        FLUSH_UNFINISHED,
+                        step,
+                        "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
+                .skippedBy("No volume is left out: the flush goes on.");
+    }
+}

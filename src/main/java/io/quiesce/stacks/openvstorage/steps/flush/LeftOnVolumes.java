@@ -1,0 +1,140 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.VPool;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.steps.support.StackRemains;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Removes a run's snapshots and probe files from the volumes and vPools of its cluster. Safe to repeat. */
+@Component
+public final class LeftOnVolumes {
+
+    private final ApprovedPlan plans;
+    private final ShutdownRecords records;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final LateFlush lateFlush;
+
+    LeftOnVolumes(
+            ApprovedPlan plans,
+            ShutdownRecords records,
+            RecordPerRun<HealthRecord> healthRecords,
+            LateFlush lateFlush) {
+        this.plans = plans;
+        this.records = records;
+        this.healthRecords = healthRecords;
+        this.lateFlush = lateFlush;
+    }
+
+    public StackRemains remove(StepContext context) {
+        List<String> done = new ArrayList<>();
+        List<String> left = new ArrayList<>();
+        removeSnapshots(context, done, left);
+        removeSnapshotsOfRestart(context, left);
+        removeProbeFiles(context, done, left);
+        return new StackRemains(done, left);
+    }
+
+    private void removeSnapshots(StepContext context, List<String> done, List<String> left) {
+        String runId = context.runId();
+        if (!records.of(runId).flushed()) {
+            return;
+        }
+        Optional<ShutdownPlan> plan =
+                plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+        if (plan.isEmpty()) {
+            return;
+        }
+        String snapshot = LeftoverNames.snapshot(runId);
+        Volumes volumes = new Volumes(context.runner());
+        VolumeSample ended = PlannedFlush.over(
+                plan.get(), context.fanOut(), (target, pools) -> volumes.end(target, pools, snapshot));
+
+        List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
+        for (Volume volume : ended.unflushedVolumes(Set.copyOf(plan.get().leftOut()))) {
+            doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
+                    + volume.state().word());
+        }
+        if (doubts.isEmpty()) {
+            records.change(runId, record -> record.withFlushed(false));
+            done.add("no snapshot of this run is left");
+        }
+        left.addAll(doubts);
+    }
+
+    /** A run with a shutdown record is no restart. */
+    private void removeSnapshotsOfRestart(StepContext context, List<String> left) {
+        String runId = context.runId();
+        if (lateFlush.mayHaveSnapshots(runId) && records.of(runId).equals(ShutdownRecord.EMPTY)) {
+            plans.latest(runId, SurveyedRestart.class)
+                    .ifPresent(restart -> left.addAll(lateFlush.removeSnapshots(context, restart.plan())));
+        }
+    }
+
+    private void removeProbeFiles(StepContext context, List<String> done, List<String> left) {
+        String runId = context.runId();
+        List<String> places = healthRecords.of(runId).probed();
+        if (places.isEmpty()) {
+            return;
+        }
+        String clusterName = context.lease().cluster();
+        Optional<Cluster> cluster = context.findCluster();
+        if (cluster.isEmpty()) {
+            places.forEach(place -> left.add(
+                    "%s: files of a probe may be left: the inventory has no cluster %s".formatted(place, clusterName)));
+            return;
+        }
+        List<String> notGone = new ArrayList<>();
+        for (String place : places) {
+            removeProbeFilesAt(place, cluster.get(), context).ifPresent(problem -> {
+                notGone.add(place);
+                left.add(problem);
+            });
+        }
+        healthRecords.change(runId, record -> record.withProbed(notGone));
+        if (notGone.isEmpty()) {
+            done.add("no file of a probe is left on a vPool");
+        }
+    }
+
+    /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
+    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, StepContext context) {
+        Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
+        String name = place.substring(place.indexOf('/') + 1);
+        Optional<VPool> vpool = cluster.vpools().stream()
+                .filter(pool -> pool.name().equals(name))
+                .findFirst();
+        if (vpool.isEmpty()) {
+            return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
+        }
+        VPoolProbe probe = new VPoolProbe(context.runner());
+        String mark = LeftoverNames.runMark(context.runId());
+        Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
+        if (reading instanceof Reading.NotRead<?> failed) {
+            return Optional.of(place + ": files of a probe may be left: " + failed.why());
+        }
+        List<String> files = reading.orElseThrow();
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(target.node() + ": files of a probe are left: " + String.join(", ", files));
+    }
+}

@@ -1,0 +1,121 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Asks the nodes of a plan about their volumes, and compares the answers with the plan. */
+public final class PlannedFlush {
+
+    private PlannedFlush() {}
+
+    /**
+     * Runs the phase. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
+     * single-server plan, the sample holds only the volumes that this server owns.
+     */
+    public static VolumeSample over(
+            ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> phase) {
+        Map<Target, List<VPoolAccess>> pools = pools(plan);
+        Map<Target, Reading<VolumeReport>> readings = pools.isEmpty()
+                ? Map.of()
+                : fanOut.over(pools.keySet(), target -> phase.apply(target, pools.getOrDefault(target, List.of())));
+        return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
+    }
+
+    public static Stream<String> volumeKeys(PoolToFlush pool) {
+        return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
+    }
+
+    /** Returns the vPools to query on each node. */
+    static Map<Target, List<VPoolAccess>> pools(ShutdownPlan plan) {
+        Map<Target, List<VPoolAccess>> pools = new TreeMap<>();
+        for (PoolToFlush pool : plan.pools()) {
+            Target target = new Target(plan.cluster(), pool.node());
+            pools.computeIfAbsent(target, any -> new ArrayList<>()).add(pool.access());
+        }
+        return pools;
+    }
+
+    /** Returns a failure if a node could not be read or no node could list a vPool. Ignores those left out. */
+    public static Optional<Failure> silence(String step, VolumeSample sample, Set<String> leftOut) {
+        Map<Target, String> unread = new TreeMap<>(sample.notRead());
+        unread.keySet().removeIf(target -> leftOut.contains(target.node()));
+        if (!unread.isEmpty()) {
+            return Optional.of(FlushSentences.silentNodes(step, unread));
+        }
+        Set<String> silent = new TreeSet<>(sample.silentPools());
+        silent.removeAll(leftOut);
+        return silent.isEmpty() ? Optional.empty() : Optional.of(FlushSentences.silentPools(step, silent));
+    }
+
+    /**
+     * Returns the volumes that are not known to be flushed. They include the volumes that a silent node owned when the
+     * plan was made, unless another node has taken them over.
+     */
+    static List<DrainRow> rows(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut) {
+        Map<String, DrainRow> unknown = new TreeMap<>();
+        ofSilentNodes(plan, sample).forEach((volume, node) -> {
+            if (!leftOut.contains(node) && !leftOut.contains(volume)) {
+                unknown.put(
+                        volume, row(plan, volume, node, "not known: its node does not answer", OptionalLong.empty()));
+            }
+        });
+        List<DrainRow> rows = new ArrayList<>();
+        for (Volume volume : sample.unflushedVolumes(leftOut)) {
+            if (!unknown.containsKey(volume.key())) {
+                String state = FlushSentences.stateText(volume.state());
+                rows.add(row(plan, volume.key(), FlushSentences.owner(sample, volume), state, volume.waitingBytes()));
+            }
+        }
+        rows.addAll(unknown.values());
+        return rows;
+    }
+
+    private static DrainRow row(ShutdownPlan plan, String volume, String node, String state, OptionalLong bytes) {
+        return DrainRow.ofDisk(volume, node, state, plan.disks().getOrDefault(volume, ""), bytes);
+    }
+
+    /** Returns all that people left out. Adds the volumes of skipped silent nodes, to avoid a second question. */
+    public static Set<String> leftOut(ShutdownPlan plan, VolumeSample sample, Collection<String> byPeople) {
+        Set<String> all = new TreeSet<>(byPeople);
+        all.addAll(plan.leftOut());
+        ofSilentNodes(plan, sample).forEach((volume, node) -> {
+            if (byPeople.contains(node)) {
+                all.add(volume);
+            }
+        });
+        return all;
+    }
+
+    /** Maps the planned volumes of silent nodes to their node. Omits volumes that another node has taken over. */
+    private static Map<String, String> ofSilentNodes(ShutdownPlan plan, VolumeSample sample) {
+        Map<String, String> volumes = new TreeMap<>();
+        for (PoolToFlush pool : plan.pools()) {
+            if (sample.notRead().containsKey(new Target(plan.cluster(), pool.node()))) {
+                volumeKeys(pool).forEach(volume -> volumes.put(volume, pool.node()));
+            }
+        }
+        volumes.keySet().removeAll(sample.holders().keySet());
+        return volumes;
+    }
+}

@@ -1,0 +1,57 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushAnswers;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * One command both counts the volumes and creates missing snapshots, which is safe to repeat. The diagram therefore
+ * needs no extra loop for volumes that wait for an earlier snapshot.
+ *
+ * <p>A silent node causes a temporary failure. The sample is still stored, because the other nodes keep flushing.
+ */
+@Described(
+        name = "Count unflushed volumes",
+        text = "Counts the volumes whose snapshot is not in the backend yet. A volume whose earlier "
+                + "snapshot was still on its way gets its own as soon as that one has arrived.",
+        parts = Drains.class,
+        destructive = true,
+        plan = true,
+        needs = "beginFlush",
+        doneWhen = "drained")
+@Component
+public final class SampleFlush implements Step {
+
+    public static final String DRAIN = "flush";
+
+    private final FlushPhase phase;
+    private final Drains drains;
+
+    SampleFlush(FlushPhase phase, Drains drains) {
+        this.phase = phase;
+        this.drains = drains;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        FlushAnswers answers = phase.ask(context, Volumes::pollAndBegin);
+        List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
+        Optional<Failure> silence = answers.silence(name());
+        if (silence.isEmpty()) {
+            return drains.sampled(context, DRAIN, "volumes", rows);
+        }
+        // lets the run page keep showing the progress of the other nodes
+        drains.keep(context, DRAIN, "volumes", rows);
+        String others = FlushSentences.progressOfOthers(answers.sample(), answers.leftOut());
+        return Outcome.disturbed(silence.get().adding(others));
+    }
+}

@@ -1,0 +1,36 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Set;
+
+/** Resets the repair attempts and the waiting time of a health check when a person makes one of these choices. */
+final class CheckAfreshRule implements DecisionRule {
+
+    private final String task;
+    private final Set<String> choices;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Clock clock;
+
+    CheckAfreshRule(String task, Set<String> choices, RecordPerRun<HealthRecord> healthRecords, Clock clock) {
+        this.task = task;
+        this.choices = choices;
+        this.healthRecords = healthRecords;
+        this.clock = clock;
+    }
+
+    @Override
+    public String task() {
+        return task;
+    }
+
+    @Override
+    public void answered(String runId, String choice, String person) {
+        if (choices.contains(choice)) {
+            healthRecords.change(runId, record -> record.afresh(Instant.now(clock)));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.health.StatusResults;
+import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.clusterstate.AbsentHosts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check environment",
+        keywords = {"status", "state"},
+        text = "For the status runbook. Checks services, Arakoon, vPools and volumes without writing to a vPool. "
+                + "It also reports virtual machines that a run has stopped and that are still off.",
+        raisesStepFailed = false)
+@Component
+public final class CheckEnvironment implements Step {
+
+    public static final String HEALTH_CHECK = "open-vstorage-health-check";
+
+    private final AbsentHosts absent;
+    private final LastShutdown lastShutdown;
+    private final CheckResults results;
+    private final ChangesInEffect changes;
+
+    CheckEnvironment(AbsentHosts absent, LastShutdown lastShutdown, CheckResults results, ChangesInEffect changes) {
+        this.absent = absent;
+        this.lastShutdown = lastShutdown;
+        this.results = results;
+        this.changes = changes;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Cluster cluster = context.cluster();
+        List<CheckResult> found = new ArrayList<>();
+        // first, because the restart that it offers also repairs services
+        List<MachineToStart> stopped = stoppedByRuns(cluster);
+        if (!stopped.isEmpty()) {
+            VirtualMachines guests = new VirtualMachines(context.runner());
+            Map<Target, Reading<MachineListing>> listings =
+                    ask(context, node -> Reading.readable(() -> guests.list(node)));
+            changes.closeGuests(context, listings);
+            found.add(StoppedGuests.of(cluster.name(), stopped, listings, new Remedy(SurveyedRestart.RESTART, null)));
+        }
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        ClusterAnswers answers =
+                new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
+        found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
+        List<String> withoutLog = changes.closeLogs(context, answers.volumeSample());
+        if (!withoutLog.isEmpty()) {
+            found.add(StatusResults.ofLostLogs(cluster.name(), withoutLog));
+        }
+        results.keep(context.runId(), found);
+        return Outcome.done();
+    }
+
+    /** The record also has the guests of an earlier release, and those that went off long after the request. */
+    private List<MachineToStart> stoppedByRuns(Cluster cluster) {
+        List<MachineToStart> recorded = lastShutdown
+                .of(cluster.name())
+                .filter(shutdown ->
+                        lastShutdown.undoneBy(cluster.name(), shutdown).isEmpty())
+                .map(PastShutdown::machines)
+                .orElse(List.of());
+        return Stream.concat(recorded.stream(), changes.stoppedGuests(cluster.name()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private <T> Map<Target, T> ask(StepContext context, Function<Target, T> probe) {
+        List<Target> nodes = Target.listOf(context.cluster().name(), absent.answering(context));
+        return nodes.isEmpty() ? Map.of() : context.fanOut().over(nodes, probe);
+    }
+}

@@ -1,0 +1,130 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.VPool;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
+import io.quiesce.stacks.openvstorage.health.Diagnosis;
+import io.quiesce.stacks.openvstorage.health.NodeAnswers;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
+import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Examines the services and vPools of all nodes in parallel, and keeps the run's {@link HealthRecord}. */
+@Component
+final class ClusterExaminer {
+
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final OwnControllers controllers;
+
+    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, OwnControllers controllers) {
+        this.healthRecords = healthRecords;
+        this.controllers = controllers;
+    }
+
+    /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
+    Optional<ClusterAnswers> probeNodes(Cluster cluster, StepContext context) {
+        String runId = context.runId();
+        if (healthRecords.of(runId).since().isEmpty()) {
+            controllers.remember(cluster.name(), context.runner());
+        }
+        healthRecords.change(runId, record -> record.begunAt(context.now()));
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        ClusterAnswers current = new ClusterAnswers(
+                cluster,
+                context.fanOut()
+                        .over(OpenVStorage.targets(cluster), target -> examiner.probe(target, cluster.vpools())));
+        HealthRecord earlier = healthRecords.of(runId);
+        Instant now = context.now();
+        healthRecords.change(runId, record -> record.withQueues(current.queues(), context.now()));
+        if (earlier.queues().isEmpty()) {
+            return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
+        }
+        Duration apart = Duration.between(earlier.queuesAt().orElse(now), now);
+        return Optional.of(withFirstSample(current, earlier.queues().get(), apart));
+    }
+
+    /** The current sample of the queues becomes the second one. */
+    private static ClusterAnswers withFirstSample(ClusterAnswers current, QueueSample first, Duration apart) {
+        Map<Target, NodeAnswers> nodes = new TreeMap<>();
+        current.nodes().forEach((target, node) -> {
+            Optional<Reading<QueueSample>> queues = node.queues().map(reading -> reading.map(second -> first));
+            nodes.put(target, new NodeAnswers(node.basics(), queues, node.rabbit(), node.arakoon(), node.volumes()));
+        });
+        return new ClusterAnswers(current.cluster(), nodes, current.queues(), apart, Map.of());
+    }
+
+    /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
+    Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
+        Set<String> oldProblems = SurveyedRestart.oldProblems(context);
+        Diagnosis services = Diagnosis.of(answers, oldProblems);
+        Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, context), oldProblems) : services;
+        healthRecords.change(context.runId(), record -> record.withProblems(diagnosis.problems()));
+        return diagnosis;
+    }
+
+    private ClusterAnswers probeVPools(ClusterAnswers answers, StepContext context) {
+        Map<Target, List<VPool>> mounted = mountedVPools(answers);
+        if (mounted.isEmpty()) {
+            return answers;
+        }
+        List<String> places = new ArrayList<>();
+        mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
+        healthRecords.change(context.runId(), record -> record.withMoreProbed(places));
+        VPoolProbe probe = new VPoolProbe(context.runner());
+        String mark = LeftoverNames.runMark(context.runId());
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = context.fanOut()
+                .over(mounted.keySet(), target -> {
+                    Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
+                    for (VPool vpool : mounted.getOrDefault(target, List.of())) {
+                        byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
+                    }
+                    return byVPool;
+                });
+        healthRecords.change(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
+    }
+
+    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers answers) {
+        Map<Target, List<VPool>> mounted = new TreeMap<>();
+        answers.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
+            for (VPool vpool : answers.cluster().vpools()) {
+                if (facts.serves(vpool.name()) && facts.vpools().get(vpool.name()) == MountStatus.MOUNTED) {
+                    mounted.computeIfAbsent(target, any -> new ArrayList<>()).add(vpool);
+                }
+            }
+        }));
+        return mounted;
+    }
+
+    /** Returns each {@code node/vpool} where files may remain. A probe that did not answer may have left some. */
+    private static List<String> placesWithFiles(Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes) {
+        List<String> places = new ArrayList<>();
+        probes.forEach((target, vpools) -> vpools.forEach((vpool, reading) -> {
+            Optional<VPoolProbeOutcome> outcome = reading.asOptional();
+            if (outcome.isEmpty() || !outcome.get().remainingFiles().isEmpty()) {
+                places.add(target.node() + "/" + vpool);
+            }
+        }));
+        return places;
+    }
+}

@@ -1,0 +1,100 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
+import io.quiesce.stacks.openvstorage.health.Diagnosis;
+import io.quiesce.stacks.openvstorage.health.RepairOrder;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check service and vPool health",
+        version = 2,
+        text = "The step checks every node of the cluster. When the services are well, it also tries"
+                + " each vPool with a small volume. Then it judges what it saw. If a problem may pass "
+                + "by itself, the run waits, but not beyond its drain limit.",
+        sets = {
+            @Described.Sets(name = "healthy", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is wrong"),
+            @Described.Sets(
+                    name = "repairable",
+                    roles = {VariableRole.CLOSES_QUESTION, VariableRole.REQUESTS_ROUND},
+                    text = "true if something is to be started again now"),
+            @Described.Sets(
+                    name = "worthWaiting",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if what is wrong may recover by itself"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
+            @Described.Sets(
+                    name = "services",
+                    roles = VariableRole.EVIDENCE,
+                    text = "what is wrong, for the form of Resolve services")
+        },
+        destructive = true,
+        refusesOnly = true,
+        owes = "cleanUpRun",
+        doneWhen = "healthy")
+@Component
+public final class LookAtServices implements Step {
+
+    /** The minimum time between two samples of the queues, so that their growth becomes visible. */
+    private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(2);
+
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+    /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
+    private static final Duration MAX_AFTER_AN_HOUR = Duration.ofMinutes(5);
+
+    private final ClusterExaminer examiner;
+    private final RecordPerRun<HealthRecord> healthRecords;
+
+    LookAtServices(ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords) {
+        this.examiner = examiner;
+        this.healthRecords = healthRecords;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Optional<ClusterAnswers> answers = examiner.probeNodes(context.cluster(), context);
+        if (answers.isEmpty()) {
+            return Outcome.again(BETWEEN_SAMPLES);
+        }
+        Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
+        return outcome(context, lease, answers.get(), diagnosis);
+    }
+
+    private Outcome outcome(StepContext context, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
+        HealthRecord record = healthRecords.of(context.runId());
+        RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
+        Instant now = context.now();
+        Duration waited = Duration.between(record.since().orElse(now), now);
+        boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
+        boolean repairable = !next.batch().isEmpty();
+        boolean worthWaiting = next.worthWaiting() && withinLimit;
+        boolean healthy = diagnosis.healthy();
+        boolean needsPerson = !healthy && !repairable && !worthWaiting;
+        String logLines = needsPerson ? FailingServiceLogs.tail(answers.nodes(), diagnosis.problems(), context) : "";
+        String pause = pause(waited).toString();
+        return Outcome.done(
+                Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
+                Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines)));
+    }
+
+    /** A tenth of the time waited so far, within bounds. */
+    public static Duration pause(Duration waited) {
+        return Pauses.after(
+                waited, MIN_PAUSE, waited.compareTo(Duration.ofHours(1)) < 0 ? MAX_PAUSE : MAX_AFTER_AN_HOUR);
+    }
+}

@@ -1,0 +1,94 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.report.BugReportDecision;
+import io.quiesce.stacks.openvstorage.report.KnownNames;
+import io.quiesce.stacks.openvstorage.report.PersonToMask;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
+@Component
+final class NamesForMask {
+
+    /** More names would make the masking pattern slow. No team is this large. */
+    private static final int MAX_PEOPLE = 1_000;
+
+    private final NodeMachines machines;
+    private final ShutdownRecords shutdowns;
+    private final ObjectProvider<IdentityService> identity;
+
+    NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity) {
+        this.machines = machines;
+        this.shutdowns = shutdowns;
+        this.identity = identity;
+    }
+
+    /**
+     * Asks the reachable nodes for their virtual machines. For the other nodes, only earlier runs supply names.
+     *
+     * @param decisions supply the names of people who decided, because their accounts may have been deleted
+     */
+    KnownNames of(
+            Cluster cluster,
+            Map<Target, NodeFacts> facts,
+            Collection<BugReportDecision> decisions,
+            StepContext context) {
+        Map<String, String> hosts = new HashMap<>();
+        machines.lastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
+        return new KnownNames(hosts, machineNames(cluster, facts, context), people(decisions, context));
+    }
+
+    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, StepContext context) {
+        Set<String> names = new TreeSet<>(shutdowns.machineNames(cluster.name()));
+        List<Target> hypervisors = facts.entrySet().stream()
+                .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!hypervisors.isEmpty()) {
+            VirtualMachines libvirt = new VirtualMachines(context.runner());
+            Map<Target, Reading<MachineListing>> listings =
+                    context.fanOut().over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+            for (Reading<MachineListing> listing : listings.values()) {
+                if (listing instanceof Reading.Read<MachineListing> read) {
+                    read.value().machines().forEach(machine -> names.add(machine.name()));
+                }
+            }
+        }
+        return names;
+    }
+
+    private List<PersonToMask> people(Collection<BugReportDecision> decisions, StepContext context) {
+        List<PersonToMask> people = new ArrayList<>();
+        identity.getObject()
+                .createUserQuery()
+                .listPage(0, MAX_PEOPLE)
+                .forEach(user -> people.add(new PersonToMask(
+                        user.getId(),
+                        Objects.requireNonNullElse(user.getFirstName(), ""),
+                        Objects.requireNonNullElse(user.getLastName(), ""),
+                        Objects.requireNonNullElse(user.getEmail(), ""))));
+        people.add(PersonToMask.of(context.person()));
+        decisions.forEach(decision -> people.add(PersonToMask.of(decision.person())));
+        return people;
+    }
+}

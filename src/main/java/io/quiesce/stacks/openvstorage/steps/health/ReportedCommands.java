@@ -1,0 +1,76 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.record.transcript.SentCommands;
+import io.quiesce.record.transcript.SentCommands.Sent;
+import io.quiesce.stacks.openvstorage.health.Problem;
+import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
+import io.quiesce.stacks.openvstorage.report.BugReportCommand;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** Selects commands from the transcript for a bug report: the repairs, and the last look at the problems. */
+@Component
+final class ReportedCommands {
+
+    private static final String LOOK = "Task_LookAtServices";
+    private static final String REPAIR = "Task_RepairServices";
+    private static final int MAX_COMMANDS = 30;
+    private static final int MAX_READ = 400;
+
+    private final SentCommands sent;
+
+    ReportedCommands(SentCommands sent) {
+        this.sent = sent;
+    }
+
+    /**
+     * The commands that tell something about the problems, the earliest first.
+     *
+     * @param nodes the names of all nodes of the cluster
+     */
+    List<BugReportCommand> of(String runId, List<Problem> problems, Set<String> nodes) {
+        List<Problem> serious = problems.stream()
+                .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
+                .toList();
+        Set<String> affectedNodes = new TreeSet<>();
+        serious.forEach(
+                problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
+        return select(
+                sent.acts(runId, REPAIR, affectedNodes, MAX_READ),
+                sent.ofLastWork(runId, LOOK, affectedNodes, MAX_READ),
+                serious,
+                nodes);
+    }
+
+    /** Prefers repairs to looks if there are too many. Keeps only the latest of a command repeated on one node. */
+    static List<BugReportCommand> select(
+            Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
+        Set<List<String>> distinctLines = new HashSet<>();
+        List<Sent> all = new ArrayList<>(repairs);
+        all.addAll(looks);
+        return all.stream()
+                .filter(command -> !problemsShownBy(command, problems, nodes).isEmpty())
+                .filter(command -> distinctLines.add(List.of(command.node(), command.line())))
+                .limit(MAX_COMMANDS)
+                .sorted(Comparator.comparingLong(Sent::no))
+                .map(command -> reported(command).excerptFor(problemsShownBy(command, problems, nodes)))
+                .toList();
+    }
+
+    private static List<Problem> problemsShownBy(Sent sent, Collection<Problem> problems, Set<String> nodes) {
+        BugReportCommand command = reported(sent);
+        return problems.stream()
+                .filter(problem -> command.concerns(problem, nodes))
+                .toList();
+    }
+
+    private static BugReportCommand reported(Sent sent) {
+        return new BugReportCommand(sent.at(), sent.node(), sent.line(), sent.ended(), sent.printed());
+    }
+}

@@ -1,0 +1,150 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/**
+ * A volumedriver that starts before its backend tries each volume once and then leaves it stopped. The step asks only
+ * one node per vPool, because that node forwards each request to the volume's owner.
+ */
+@Described(
+        name = "Restart volumes",
+        text = "The step starts the volumes that nobody runs, such as after a volumedriver that was "
+                + "up before its backend. It uses no force, so no data is lost. It acts only if a "
+                + "person has just chosen it. The next check shows the result.",
+        destructive = true,
+        refusesOnly = true)
+@Component
+final class RestartVolumes implements Step {
+
+    /** The choice at <i>Resolve services</i> that requests this step. */
+    static final String CHOICE = "restart-volumes";
+
+    private static final int NAMED = 5;
+
+    private final Decisions decisions;
+
+    RestartVolumes(Decisions decisions) {
+        this.decisions = decisions;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        mustBeChosen(context);
+        restart(context).forEach(context::note);
+        return Outcome.done();
+    }
+
+    /** Tries one node after the other until each vPool is done. Returns notes about the results. */
+    private List<String> restart(StepContext context) {
+        Cluster cluster = context.cluster();
+        Volumes volumes = new Volumes(context.runner());
+        Set<String> toDo = new TreeSet<>();
+        cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
+        List<String> notes = new ArrayList<>();
+        poolsByNode(cluster, context).forEach((target, served) -> {
+            List<VPoolAccess> pools =
+                    served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
+            if (pools.isEmpty()) {
+                return;
+            }
+            Reading<VolumeReport> reading = Reading.readable(() ->
+                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(context), pools)));
+            if (reading instanceof Reading.Read<VolumeReport> read) {
+                toDo.removeAll(read.value().listed());
+                notes.addAll(resultNotes(read.value()));
+            } else if (reading instanceof Reading.NotRead<VolumeReport> failed) {
+                notes.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
+            }
+        });
+        toDo.forEach(vpool -> notes.add(vpool + ": no node could restart its volumes"));
+        return notes;
+    }
+
+    private void mustBeChosen(StepContext context) {
+        boolean chosen = decisions
+                .latest(
+                        context.runId(),
+                        decision ->
+                                decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
+                .filter(decision -> decision.is(CHOICE))
+                .isPresent();
+        if (!chosen) {
+            throw new StepRefused(
+                    Failure.of(NOT_CONFIRMED, context.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                            .skippedBy("The volumes stay as they are."));
+        }
+    }
+
+    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, StepContext context) {
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        Map<Target, NodeFacts> nodes = new TreeMap<>();
+        context.fanOut()
+                .over(OpenVStorage.targets(cluster), examiner::facts)
+                .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
+        return Flush.accessesByNode(nodes, cluster.vpools());
+    }
+
+    /** Returns the ids of the volumes in these vPools that already did not run before the shutdown. */
+    static Set<String> idsStoppedBefore(Set<String> oldProblems, List<VPoolAccess> pools) {
+        Set<String> ids = new HashSet<>();
+        for (VPoolAccess pool : pools) {
+            String prefix = pool.vpool() + "/";
+            oldProblems.stream()
+                    .filter(key -> key.startsWith(prefix))
+                    .forEach(key -> ids.add(key.substring(prefix.length())));
+        }
+        return ids;
+    }
+
+    /** Describes the results of the restart, in one sentence per vPool and result. */
+    static List<String> resultNotes(VolumeReport report) {
+        Map<String, List<String>> ids = new TreeMap<>();
+        for (Volume volume : report.volumes()) {
+            String what = volume.state() == VolumeState.PRESENT
+                    ? "restarted"
+                    : "not restarted (%s)"
+                            .formatted(volume.why().orElse(volume.state().word()));
+            ids.computeIfAbsent(volume.vpool() + ": volumes " + what + ": ", key -> new ArrayList<>())
+                    .add(volume.id());
+        }
+        List<String> notes = new ArrayList<>();
+        ids.forEach((what, volumes) -> notes.add(what + Naming.firstFew(volumes, NAMED)));
+        report.listed().stream()
+                .filter(vpool -> report.volumes().stream()
+                        .noneMatch(volume -> volume.vpool().equals(vpool)))
+                .sorted()
+                .forEach(vpool -> notes.add(vpool + ": no volume was stopped"));
+        return notes;
+    }
+}

@@ -1,0 +1,86 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.BugReportText;
+import io.quiesce.record.transcript.BugReports;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.report.BugReport;
+import io.quiesce.stacks.openvstorage.report.BugReportProbe.NodeDossier;
+import io.quiesce.stacks.openvstorage.report.Mask;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.RecordPerRun;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Collects versions and logs from all nodes in parallel. The report is written even if nodes do not answer, and lists
+ * the missing answers.
+ *
+ * <p>The step stores the masked version too, instead of masking at download time. Masking needs the current names,
+ * addresses and machine ids of the nodes, and the inventory may change later.
+ */
+@Described(
+        name = "Write bug report",
+        version = 2,
+        text = "The step writes a report for an issue tracker. The report says what is wrong, what was "
+                + "done about it and who decided what. It contains versions and logs of the nodes. The page "
+                + "of the run offers the report.",
+        raisesStepFailed = false)
+@Component
+final class WriteBugReport implements Step {
+
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final BugReportAuthor author;
+    private final NamesForMask names;
+    private final BugReports reports;
+
+    WriteBugReport(
+            RecordPerRun<HealthRecord> healthRecords, BugReportAuthor author, NamesForMask names, BugReports reports) {
+        this.healthRecords = healthRecords;
+        this.author = author;
+        this.names = names;
+        this.reports = reports;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        String clusterName = context.lease().cluster();
+        Optional<Cluster> found = context.findCluster();
+        if (found.isEmpty()) {
+            context.note("No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
+            return Outcome.done();
+        }
+        Cluster cluster = found.get();
+        HealthRecord record = healthRecords.of(runId);
+        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), context);
+        BugReport report = author.report(runId, cluster, record, answers);
+        Map<Target, NodeFacts> facts = facts(answers);
+        Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), context));
+        reports.keep(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+        return Outcome.done();
+    }
+
+    private static String note(long number, BugReport report) {
+        String logs = report.logs().size() == 1 ? "one log" : report.logs().size() + " logs";
+        return "Bug report %d was written: %s. It is on the page of the run, with %s."
+                .formatted(number, report.title(), logs);
+    }
+
+    private static Map<Target, NodeFacts> facts(Map<Target, NodeDossier> answers) {
+        Map<Target, NodeFacts> facts = new TreeMap<>();
+        answers.forEach((target, answer) -> answer.facts().asOptional().ifPresent(found -> facts.put(target, found)));
+        return facts;
+    }
+
+    private static BugReportText text(BugReport report) {
+        return new BugReportText(report.title(), report.markdown(), report.logs());
+    }
+}

@@ -1,0 +1,118 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.DebtKind;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.Debts;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.restart.Comparison;
+import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.restart.StateBeforeShutdown;
+import io.quiesce.stacks.openvstorage.steps.flush.LateFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.support.Pauses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** Also probes the nodes that are in the shutdown record but not in the plan. */
+@Described(
+        name = "Compare with before",
+        text = "Checks every node of the approved plan once more and compares what runs with what "
+                + "ran before the shutdown. Without a record of the shutdown nothing differs, and the "
+                + "sentence says so. If the plan names unflushed data, the step verifies with a temporary "
+                + "snapshot that it has reached the backend.",
+        sets = {
+            @Described.Sets(name = "differs", text = "true if something is not as it was"),
+            @Described.Sets(name = "comparison", text = "what differs, in a sentence"),
+            @Described.Sets(name = "differences", text = "what differs, for the form of Review differences")
+        },
+        destructive = true,
+        refusesOnly = true)
+@Component
+final class CompareWithBefore implements Step {
+
+    private final ShutdownRecords records;
+    private final Debts debts;
+    private final LateFlush lateFlush;
+    private final LostLogs lostLogs;
+
+    CompareWithBefore(ShutdownRecords records, Debts debts, LateFlush lateFlush, LostLogs lostLogs) {
+        this.records = records;
+        this.debts = debts;
+        this.lateFlush = lateFlush;
+        this.lostLogs = lostLogs;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        Optional<Map<String, String>> unflushed = lateFlush.verify(context, plan);
+        if (unflushed.isEmpty()) {
+            return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
+        }
+        List<Difference> differences = new ArrayList<>();
+        unflushed
+                .get()
+                .forEach((where, why) -> differences.add(new Difference(
+                        where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
+        differences.addAll(lostLogs.find(context, plan));
+        ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
+        if (!record.services().isEmpty()) {
+            NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
+            differences.addAll(Comparison.of(before(plan, record), now.facts(), now.machines()));
+        } else if (differences.isEmpty()) {
+            return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
+        }
+        Optional<Instant> shutdown =
+                record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
+        return report(context, differences, DifferencesView.of(differences, shutdown));
+    }
+
+    private static StateBeforeShutdown before(RestartPlan plan, ShutdownRecord record) {
+        return new StateBeforeShutdown(
+                plan.cluster(),
+                record.roles(),
+                record.services(),
+                plan.machines(),
+                Set.copyOf(plan.leftAlone()),
+                Set.copyOf(plan.known()));
+    }
+
+    /** A node that is not in the inventory any more cannot be looked at. */
+    private static List<Target> targets(Cluster cluster, RestartPlan plan, ShutdownRecord record) {
+        Set<String> names = new TreeSet<>(record.services().keySet());
+        List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
+                .forEach(names::addAll);
+        plan.machines().forEach(machine -> names.add(machine.node()));
+        return OpenVStorage.targets(cluster).stream()
+                .filter(target -> names.contains(target.node()))
+                .toList();
+    }
+
+    private Outcome report(StepContext context, List<Difference> differences, DifferencesView view) {
+        List<String> missing = differences.stream()
+                .filter(difference -> !difference.isMore())
+                .map(difference -> difference.where() + ", " + difference.subject())
+                .toList();
+        debts.keep(context.runId(), DebtKind.DIFFERENT, missing);
+        context.note(view.headline());
+        differences.forEach(difference -> context.note(difference.sentence()));
+        return Outcome.done(
+                Map.of("differs", !view.rows().isEmpty(), "comparison", view.headline()), Map.of("differences", view));
+    }
+}

@@ -1,0 +1,36 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.steps.support.Sighting;
+import java.util.Optional;
+
+/** Whether the power of a silent node may be cut, as far as the node and its own power control tell. Pure. */
+sealed interface CutOff {
+
+    record MayBeCut() implements CutOff {}
+
+    /** The node's power is already off. */
+    record AlreadyPowerless() implements CutOff {}
+
+    /** The power must not be cut now, but the obstacle may clear by itself. */
+    record NotNow(String why) implements CutOff {}
+
+    /** Only a person can cut the power. */
+    record OnlyByHand(String why) implements CutOff {}
+
+    /** @param power what the node's power control reports; empty if the node has no control that can cut it off */
+    static CutOff of(Sighting seen, Optional<PowerState> power) {
+        if (power.isEmpty()) {
+            return new OnlyByHand("no power control cuts it off, a person has to");
+        }
+        if (power.get() instanceof PowerState.PowerUnknown unknown) {
+            return new NotNow("its power control could not be asked: " + unknown.why());
+        }
+        if (power.get() instanceof PowerState.Off) {
+            return new AlreadyPowerless();
+        }
+        return seen.isNoWay()
+                ? new NotNow("nobody gets as far as it now, so it may have come up, and it was not cut off")
+                : new MayBeCut();
+    }
+}

@@ -1,0 +1,46 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** After "retry" every broker may be started again. Refuses "force_boot" if a forced boot cannot help. */
+@Component
+final class DecideRabbitMqRule implements DecisionRule {
+
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final Clock clock;
+
+    DecideRabbitMqRule(RecordPerRun<RabbitRecord> rabbitRecords, Clock clock) {
+        this.rabbitRecords = rabbitRecords;
+        this.clock = clock;
+    }
+
+    @Override
+    public String task() {
+        return "Task_DecideRabbitMq";
+    }
+
+    @Override
+    public void answered(String runId, String choice, String person) {
+        if (choice.equals("retry")) {
+            rabbitRecords.change(runId, record -> record.afresh(Instant.now(clock)));
+        }
+        whyNot(runId, choice).ifPresent(why -> {
+            throw RequestRefused.wrong(why);
+        });
+    }
+
+    @Override
+    public Optional<String> whyNot(String runId, String choice) {
+        return choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()
+                ? Optional.of("No boot can be forced: either a broker runs, which the others are to join, or it is"
+                        + " not known of any master that its broker does not run.")
+                : Optional.empty();
+    }
+}

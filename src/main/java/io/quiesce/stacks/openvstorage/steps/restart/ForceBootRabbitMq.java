@@ -1,0 +1,96 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.BOOT_NOT_FORCED;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.RepairOutcome;
+import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart;
+import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot;
+import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot.BootOutcome;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.drain.ConfirmedForce;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RecordPerRun;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Force boot of RabbitMQ",
+        version = 2,
+        text = "The step makes one broker boot without waiting for the others. One person chose "
+                + "force_boot, and another person confirmed it. The step forces only the broker that "
+                + "both of them saw. If a broker runs by now, or another one would be forced, the step "
+                + "forces none. The other brokers follow after the next check.",
+        destructive = true,
+        plan = true,
+        force = "force_boot")
+@Component
+final class ForceBootRabbitMq implements Step {
+
+    private final Decisions decisions;
+    private final Brokers brokers;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+
+    ForceBootRabbitMq(Decisions decisions, Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords) {
+        this.decisions = decisions;
+        this.brokers = brokers;
+        this.rabbitRecords = rabbitRecords;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force_boot");
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+
+        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, context));
+        if (target.isEmpty() || !confirmed.contains(target.get().node())) {
+            String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
+            context.note(confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
+            return Outcome.done();
+        }
+        Reading<BootOutcome> reading = new ForcedBoot(context.runner()).force(target.get());
+        return reading instanceof Reading.NotRead<BootOutcome> failed
+                ? Outcome.disturbed(failure(target.get(), failed.why()))
+                : recordOutcome(context, target.get(), reading.orElseThrow());
+    }
+
+    private Outcome recordOutcome(StepContext context, Target target, BootOutcome outcome) {
+        if (outcome instanceof BootOutcome.BootRefused refused) {
+            return Outcome.failed(failure(target, refused.why()));
+        }
+        String text = outcome instanceof BootOutcome.BootForced forced
+                ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
+                : "no boot of RabbitMQ was forced, since it runs";
+        context.note(target.node() + ": " + text);
+        rabbitRecords.change(context.runId(), record -> record.afresh(context.now()));
+        return Outcome.done();
+    }
+
+    private static String startSentence(Reading<RepairOutcome> reading) {
+        if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
+            return "whether its start worked is not known: " + failed.why();
+        }
+        return reading.orElseThrow() instanceof RepairOutcome.StillDown down
+                ? ("its start did not help: " + down.said() + " " + down.start()).strip()
+                : "it was started";
+    }
+
+    private Failure failure(Target target, String why) {
+        return Failures.onNodes(
+                BOOT_NOT_FORCED,
+                name(),
+                Map.of(target, why),
+                "RabbitMQ stays as it is; the run goes on, and its check will say so.");
+    }
+}

@@ -1,0 +1,75 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.POWER_NOT_CUT;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.drain.ConfirmedForce;
+import io.quiesce.steps.support.Failures;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Cutting the power allows a silent node to be switched on again. The decision covers only the nodes that were silent
+ * when it was made.
+ *
+ * <p>The controller must be proved to be the node's own. A wrong controller would cut off a machine in service.
+ */
+@Described(
+        name = "Force off nodes",
+        keywords = {"cut off", "BMC"},
+        version = 3,
+        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless "
+                + "one person chose force-off and another confirmed it. A node that answers by now, or "
+                + "answered then, is left alone. If nothing proves that a BMC is the node's own, a "
+                + "person has to cut the power by hand.",
+        parts = RestartSelection.class,
+        destructive = true,
+        plan = true,
+        force = "force-off")
+@Component
+final class ForceOffNodes implements Step {
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
+
+    private final Decisions decisions;
+    private final PowerCut powerCut;
+    private final RestartTimeouts timeouts;
+
+    ForceOffNodes(Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts) {
+        this.decisions = decisions;
+        this.powerCut = powerCut;
+        this.timeouts = timeouts;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force-off");
+
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        List<Target> chosen = RestartSelection.of(plan, context).stream()
+                .filter(target -> confirmed.contains(target.node()))
+                .toList();
+        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, context);
+        Duration waited = context.waited();
+        if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
+            return Outcome.again(PAUSE);
+        }
+        Map<Target, String> reasons = new TreeMap<>(powered.byHand());
+        reasons.putAll(powered.notYet());
+        return reasons.isEmpty()
+                ? Outcome.done()
+                : Outcome.failed(Failures.onNodes(POWER_NOT_CUT, name(), reasons, SKIPPING));
+    }
+}

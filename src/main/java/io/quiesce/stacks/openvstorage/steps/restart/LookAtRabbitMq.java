@@ -1,0 +1,101 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.ListedObject;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.node.Repair;
+import io.quiesce.stacks.openvstorage.rabbitmq.Broker;
+import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart;
+import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart.BrokerAction;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.health.LookAtServices;
+import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check RabbitMQ",
+        text = "Asks every master of the approved plan how its broker is, and decides which to start now "
+                + "and which to wait for.",
+        sets = {
+            @Described.Sets(
+                    name = "rabbitRuns",
+                    roles = VariableRole.CLOSES_QUESTION,
+                    text = "true if the broker of every master runs"),
+            @Described.Sets(
+                    name = "rabbitStartable",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if some are to be started now"),
+            @Described.Sets(
+                    name = "worthWaiting",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if something may come up by itself"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
+            @Described.Sets(
+                    name = "rabbit",
+                    rows = "what",
+                    text = "the brokers and what may be forced, for the form of Decide about RabbitMQ")
+        },
+        doneWhen = "rabbitRuns")
+@Component
+final class LookAtRabbitMq implements Step {
+
+    private final Brokers brokers;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final RabbitSettings settings;
+    private final Transcript transcript;
+
+    LookAtRabbitMq(
+            Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords, RabbitSettings settings, Transcript transcript) {
+        this.brokers = brokers;
+        this.rabbitRecords = rabbitRecords;
+        this.settings = settings;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        rabbitRecords.change(runId, record -> record.begunAt(context.now()));
+        List<Broker> states = brokers.probe(plan, context);
+        Instant now = context.now();
+        RabbitRecord record = rabbitRecords.of(runId);
+        Duration quiet = record.quietTime(now);
+        BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
+        // read the configuration only before starting a broker or asking a person: it is slow while masters boot
+        if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
+                && brokers.areElsewhere(states, context)) {
+            context.note("RabbitMQ runs on other machines, so none is started on the masters");
+            next = new BrokerAction.AllRun();
+        }
+        List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
+        String forced =
+                BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
+        rabbitRecords.change(runId, before -> before.afterLook(due, forced));
+        RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
+        transcript.recordList(
+                context.workId(),
+                "rabbit",
+                view.what().stream()
+                        .map(row -> ListedObject.of(row.node(), row))
+                        .toList());
+        return Outcome.done(
+                Map.of(
+                        "rabbitRuns", next instanceof BrokerAction.AllRun,
+                        "rabbitStartable", next instanceof BrokerAction.Begin,
+                        "worthWaiting", next instanceof BrokerAction.AwaitBrokers,
+                        "nextLook", LookAtServices.pause(quiet).toString()),
+                Map.of("rabbit", view));
+    }
+}

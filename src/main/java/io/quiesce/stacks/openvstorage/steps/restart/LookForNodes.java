@@ -1,0 +1,122 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.health.NodeBasics;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.restart.FirstStage;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.switching.AwaitedNodeRow;
+import io.quiesce.steps.switching.NodesView;
+import io.quiesce.steps.switching.PowerWait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check node readiness",
+        version = 2,
+        text = "The step checks which of the chosen nodes are ready, so that the next node may follow. "
+                + "Each node must answer. A master must also run its Arakoon process. A backend node must "
+                + "also have its disks mounted.",
+        parts = RestartSelection.class,
+        inputs =
+                @Described.Input(
+                        name = "waitingSince",
+                        label = "Waiting since",
+                        text = "Since when the nodes are waited for, as Switch on nodes writes it.",
+                        kind = InputKind.TEXT,
+                        required = true,
+                        variable = true),
+        sets = {
+            @Described.Sets(
+                    name = "nodesUp",
+                    roles = VariableRole.CLOSES_QUESTION,
+                    text = "true if no node is waited for any more"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
+            @Described.Sets(
+                    name = "nodes",
+                    rows = "rows",
+                    text = "the nodes that are waited for, for the form of Switch on by hand")
+        },
+        doneWhen = "nodesUp",
+        needs = "switchOnNodes")
+@Component
+final class LookForNodes implements Step {
+
+    private final PowerWait power;
+    private final Transcript transcript;
+
+    LookForNodes(PowerWait power, Transcript transcript) {
+        this.power = power;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String group = context.input("group");
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        List<Target> targets = RestartSelection.of(plan, context);
+        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), context);
+        Duration waited = Duration.between(Instant.parse(context.input("waitingSince")), context.now());
+        String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
+        NodesView view = new NodesView(
+                headline, Durations.text(waited), TimeFormat.text(context.now()), List.copyOf(missing.values()));
+        transcript.recordList(context.workId(), NodesView.NAME, view.silent());
+        return Outcome.done(
+                Map.of(
+                        "nodesUp",
+                        missing.isEmpty(),
+                        "nextLook",
+                        PowerWait.pauseUntilUp(waited).toString()),
+                Map.of("nodes", view));
+    }
+
+    private Map<Target, AwaitedNodeRow> missingNodes(
+            List<Target> targets, String group, Set<String> oldProblems, StepContext context) {
+        Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
+        power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
+        List<Target> up =
+                targets.stream().filter(target -> !missing.containsKey(target)).toList();
+        if (!up.isEmpty() && !group.equals("extras")) {
+            NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+            context.fanOut()
+                    .over(up, target -> obstacle(group, target, examiner, oldProblems))
+                    .forEach((target, obstacle) ->
+                            obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
+        }
+        return missing;
+    }
+
+    private static AwaitedNodeRow row(Target target, String state, boolean answers) {
+        return new AwaitedNodeRow("node " + target.node(), target.node(), state, answers);
+    }
+
+    private static Optional<String> obstacle(
+            String group, Target target, NodeExaminer examiner, Set<String> oldProblems) {
+        Reading<NodeBasics> reading = Reading.readable(() -> examiner.basics(target, List.of()));
+        if (reading instanceof NotRead<NodeBasics> failed) {
+            return Optional.of("it could not be looked at: " + failed.why());
+        }
+        NodeBasics basics = reading.orElseThrow();
+        return group.equals("masters")
+                ? FirstStage.obstacleOfMaster(basics)
+                : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);
+    }
+}

@@ -1,0 +1,79 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.NodeProbe;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.volumes.Dtl;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.planning.ApprovedPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Finds the volumes that had a transaction log before the run that a restart undoes, and have none now. */
+@Component
+final class LostLogs {
+
+    private final ApprovedPlan plans;
+    private final ChangesInEffect changes;
+
+    LostLogs(ApprovedPlan plans, ChangesInEffect changes) {
+        this.plans = plans;
+        this.changes = changes;
+    }
+
+    /** Also keeps them as open changes. */
+    List<Difference> find(StepContext context, RestartPlan plan) {
+        Optional<SurveyedShutdown> before = Optional.of(plan.shutdown())
+                .filter(run -> !run.isEmpty())
+                .flatMap(run -> plans.latest(run, SurveyedShutdown.class))
+                .filter(surveyed -> !surveyed.withLog().isEmpty());
+        if (before.isEmpty()) {
+            return List.of();
+        }
+        ShutdownPlan stop = before.get().plan();
+        VolumeSample now = volumes(context);
+        List<String> lost = Dtl.lost(now, before.get().withLog());
+        changes.logsLost(context, stop.server(), lost);
+        changes.closeLogs(context, now);
+        return lost.stream()
+                .map(key -> new Difference(
+                        plan.cluster(),
+                        "volume " + stop.disks().getOrDefault(key, key),
+                        "with a transaction log",
+                        "without one",
+                        false))
+                .toList();
+    }
+
+    private static VolumeSample volumes(StepContext context) {
+        Cluster cluster = context.cluster();
+        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
+        Map<Target, Reading<NodeFacts>> facts =
+                context.fanOut().over(OpenVStorage.targets(cluster), node -> Reading.readable(() -> probe.read(node)));
+        Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(NodeReadings.answers(facts), cluster.vpools());
+        Volumes volumes = new Volumes(context.runner());
+        return Flush.sample(
+                pools.isEmpty()
+                        ? Map.of()
+                        : context.fanOut()
+                                .over(
+                                        pools.keySet(),
+                                        node -> Reading.readable(
+                                                () -> volumes.list(node, pools.getOrDefault(node, List.of())))));
+    }
+}

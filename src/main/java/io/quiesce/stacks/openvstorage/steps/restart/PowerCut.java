@@ -1,0 +1,95 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.remote.power.Power;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.remote.power.Switched;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.Sighting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Cuts the power of silent nodes. The caller must have checked that two people confirmed it. */
+@Component
+final class PowerCut {
+
+    private final PresenceProbe presenceProbe;
+    private final OwnControllers controllers;
+
+    PowerCut(PresenceProbe presenceProbe, OwnControllers controllers) {
+        this.presenceProbe = presenceProbe;
+        this.controllers = controllers;
+    }
+
+    /** The nodes that may still have power, each with the reason. Waiting helps only those in {@code notYet}. */
+    record StillPowered(Map<Target, String> byHand, Map<Target, String> notYet) {}
+
+    StillPowered cutSilentNodes(List<Target> targets, StepContext context) {
+        StillPowered powered = new StillPowered(new TreeMap<>(), new TreeMap<>());
+        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, context.runner());
+        if (silent.isEmpty()) {
+            return powered;
+        }
+        Power power = new Power(context.runner());
+        List<Target> toCut = candidates(silent, power, powered, context);
+        powered.byHand().putAll(controllers.notToCut(toCut, context.runner()));
+        toCut.removeAll(powered.byHand().keySet());
+        // checking the controllers takes time, so spare any node that has come up meanwhile
+        toCut.retainAll(presenceProbe.silentNodes(toCut, context.runner()).keySet());
+        if (!toCut.isEmpty()) {
+            context.fanOut()
+                    .over(toCut, target -> cutOff(target, power))
+                    .forEach((target, why) ->
+                            why.ifPresent(text -> powered.notYet().put(target, text)));
+        }
+        return powered;
+    }
+
+    /** Returns the nodes that {@link CutOff} allows to cut. Adds those with an obstacle to {@code powered}. */
+    private static List<Target> candidates(
+            Map<Target, Sighting> silent, Power power, StillPowered powered, StepContext context) {
+        Cluster cluster = context.cluster();
+        List<Target> candidates = new ArrayList<>();
+        context.fanOut()
+                .over(silent.keySet(), target -> state(cluster, target, power))
+                .forEach((target, state) -> {
+                    CutOff cutOff = CutOff.of(Objects.requireNonNull(silent.get(target)), state);
+                    if (cutOff instanceof CutOff.OnlyByHand byHand) {
+                        powered.byHand().put(target, byHand.why());
+                    } else if (cutOff instanceof CutOff.NotNow notNow) {
+                        powered.notYet().put(target, notNow.why());
+                    } else if (cutOff instanceof CutOff.MayBeCut) {
+                        candidates.add(target);
+                    }
+                });
+        return candidates;
+    }
+
+    /** Returns empty if Quiesce cannot cut the power of this node. */
+    private static Optional<PowerState> state(Cluster cluster, Target target, Power power) {
+        return cluster.node(target.node()).filter(Node::canBeCutOff).map(node -> power.read(target));
+    }
+
+    /** Returns empty once the node's power is off, or else the reason why it may still be on. */
+    private static Optional<String> cutOff(Target target, Power power) {
+        Switched switched = power.forceOff(target);
+        if (switched instanceof Switched.SwitchRefused refused) {
+            return Optional.of("its power control refused to cut it off: " + refused.why());
+        }
+        if (switched instanceof Switched.NotSent notSent) {
+            return Optional.of("its power control could not be asked: " + notSent.why());
+        }
+        return power.read(target) instanceof PowerState.Off
+                ? Optional.empty()
+                : Optional.of("its power is not off yet");
+    }
+}

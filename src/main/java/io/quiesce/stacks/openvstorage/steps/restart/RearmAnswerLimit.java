@@ -1,0 +1,37 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.run.step.Described;
+import java.time.Clock;
+import java.time.Instant;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.springframework.stereotype.Component;
+
+/** Runs after a person has switched the nodes on by hand or has chosen to wait longer. */
+@Described(
+        name = "Reset boot timeout",
+        text = "Restarts the time that switched-on nodes may take to boot. It asks no node.",
+        sets = {
+            @Described.Sets(name = "waitingSince", text = "now"),
+            @Described.Sets(
+                    name = "answerLimit",
+                    text = "how long the nodes may take, as a duration (quiesce.start.answer-within)")
+        },
+        raisesStepFailed = false)
+@Component
+final class RearmAnswerLimit implements JavaDelegate {
+
+    private final RestartTimeouts timeouts;
+    private final Clock clock;
+
+    RearmAnswerLimit(RestartTimeouts timeouts, Clock clock) {
+        this.timeouts = timeouts;
+        this.clock = clock;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        execution.setVariable("waitingSince", Instant.now(clock).toString());
+        execution.setVariable("answerLimit", timeouts.answerWithin().toString());
+    }
+}

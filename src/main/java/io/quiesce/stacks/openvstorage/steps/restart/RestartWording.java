@@ -1,0 +1,108 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import static io.quiesce.core.facts.StepKind.change;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.runbooks.approval.NumberedRows;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.Guest;
+import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.restart.PresenceBeforeRestart;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Words the plan of a restart for its approver. */
+final class RestartWording {
+
+    private RestartWording() {}
+
+    static PlanView view(
+            Lease lease,
+            Cluster cluster,
+            SurveyedRestart surveyed,
+            Optional<PastShutdown> before,
+            Map<String, PresenceBeforeRestart> states) {
+        RestartPlan plan = surveyed.plan();
+        Optional<PastShutdown> ofServers = before.filter(PastShutdown::isOfServers);
+        String title = ofServers.map(RestartWording::titleAfter).orElse("restart " + plan.cluster());
+        return PlanView.of(lease, title, steps(cluster, plan, states, ofServers.isPresent()), surveyed.findings())
+                .withFrom(before.map(record -> "Back to what it was before " + description(record))
+                        .orElse("No record of a shutdown: from the inventory alone"))
+                .withGuests(plan.machines().stream()
+                        .map(machine -> new Guest(machine.node(), machine.name(), null, null))
+                        .toList());
+    }
+
+    private static String titleAfter(PastShutdown stop) {
+        return "start %s again"
+                .formatted(stop.isBrokenOffEarly() ? "the virtual machines" : String.join(", ", stop.stopped()));
+    }
+
+    private static String description(PastShutdown before) {
+        String what = before.isOfServers() && !before.isBrokenOffEarly()
+                ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
+                : "the shutdown of ";
+        return what
+                + TimeFormat.text(before.at())
+                + before.person().map(person -> " by " + person).orElse("")
+                + (before.isBrokenOffEarly() ? ", which was broken off" : "");
+    }
+
+    /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
+    private static List<PlanRow> steps(
+            Cluster cluster, RestartPlan plan, Map<String, PresenceBeforeRestart> states, boolean isShort) {
+        NumberedRows table = new NumberedRows();
+        SwitchOnRows switchOn = new SwitchOnRows(table, cluster, states, isShort);
+        switchOn.add(plan.backends(), "backend", "its disks are mounted");
+        plan.masters().forEach(node -> switchOn.add(List.of(node), "master", "an Arakoon process runs"));
+        table.nextNumber();
+        plan.masters().forEach(node -> table.add(node, "master", change, "start RabbitMQ if it does not run"));
+        switchOn.add(plan.extras(), "extra", "it answers");
+        table.nextNumber();
+        table.add("all", null, change, "wait for the backend, check services and vPools, start what is down");
+        table.nextNumber();
+        Map<String, Integer> machines = new TreeMap<>();
+        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
+        machines.forEach(
+                (node, count) -> table.add(node, null, change, "start " + Naming.counted(count, "virtual machine")));
+        table.nextNumber();
+        plan.unflushed()
+                .forEach(data ->
+                        table.add(data.node().isEmpty() ? "all" : data.node(), null, change, RestartPlan.VERIFY_FLUSH));
+        return table.rows();
+    }
+
+    /** Adds the rows of nodes that are switched on together, under one number. */
+    private record SwitchOnRows(
+            NumberedRows table, Cluster cluster, Map<String, PresenceBeforeRestart> states, boolean isShort) {
+
+        void add(List<String> nodes, String role, String goal) {
+            table.nextNumber();
+            for (String node : nodes) {
+                PresenceBeforeRestart state = states.get(node);
+                if (state == null || state.presence() != NodePresence.UP) {
+                    table.add(node, role, change, action(node) + " and wait until " + goal);
+                } else if (!isShort) {
+                    table.add(node, role, StepKind.wait, "is on already; wait until " + goal);
+                }
+            }
+        }
+
+        private String action(String node) {
+            return cluster.node(node).filter(Node::canBeSwitchedOn).isPresent()
+                    ? "switch on"
+                    : "ask a person to switch it on";
+        }
+    }
+}

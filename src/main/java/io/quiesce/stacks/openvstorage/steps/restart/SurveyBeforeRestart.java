@@ -1,0 +1,107 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.restart.PresenceBeforeRestart;
+import io.quiesce.stacks.openvstorage.restart.RestartFindings;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.shutdown.OutstandingOfShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import io.quiesce.steps.support.PresenceProbe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for restart",
+        keywords = {"survey", "plan"},
+        text = "Sees which nodes are on and off without changing anything, and makes the plan from the "
+                + "record of the last shutdown.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "masterCount", text = "how many masters the plan has"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeRestart implements PlanSurvey {
+
+    private final LastShutdown lastShutdown;
+    private final PresenceProbe presenceProbe;
+    private final OwnControllers controllers;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final OutstandingOfShutdown outstanding;
+    private final ChangesInEffect changes;
+
+    SurveyBeforeRestart(
+            LastShutdown lastShutdown,
+            PresenceProbe presenceProbe,
+            OwnControllers controllers,
+            ApprovedPlan plans,
+            HostCheck hosts,
+            OutstandingOfShutdown outstanding,
+            ChangesInEffect changes) {
+        this.lastShutdown = lastShutdown;
+        this.presenceProbe = presenceProbe;
+        this.controllers = controllers;
+        this.plans = plans;
+        this.hosts = hosts;
+        this.outstanding = outstanding;
+        this.changes = changes;
+    }
+
+    @Override
+    public Class<SurveyedRestart> plan() {
+        return SurveyedRestart.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        Map<String, PresenceBeforeRestart> states = new TreeMap<>();
+        List<String> answering = new ArrayList<>();
+        presenceProbe.ask(OpenVStorage.targets(cluster), context.runner()).forEach((target, seen) -> {
+            states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
+            if (seen.answers()) {
+                answering.add(target.node());
+            }
+        });
+        Optional<PastShutdown> before = lastShutdown.of(cluster.name());
+        Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
+        Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
+        RestartPlan recorded = RestartPlan.of(cluster, before);
+        List<MachineToStart> stopped = changes.stoppedGuests(cluster.name()).stream()
+                .filter(guest -> cluster.node(guest.node()).isPresent()
+                        && !recorded.leftAlone().contains(guest.node()))
+                .toList();
+        RestartPlan plan =
+                recorded.withGuests(stopped).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
+        List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
+        findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
+        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));
+        ShownPlan shown = plans.keep(
+                context.runId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
+                Map.of("planView", shown.view()));
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.support.Excerpt;
+import io.quiesce.steps.switching.SwitchOnRequest;
+import io.quiesce.steps.switching.SwitchOnRequest.SwitchOnProgress;
+import java.time.Duration;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Switch on nodes",
+        keywords = {"power on", "BMC"},
+        version = 2,
+        text = "The step switches on those of the chosen nodes that do not answer and have no power."
+                + " It asks their BMCs to do so. It leaves alone a node that is on. If a node has no "
+                + "BMC, or the BMC refuses, the run asks a person at once.",
+        parts = RestartSelection.class,
+        sets = {
+            @Described.Sets(
+                    name = "answerLimit",
+                    text =
+                            "how long the nodes may take to answer, as a duration; none if a person has to switch one on"),
+            @Described.Sets(name = "waitingSince", text = "now"),
+            @Described.Sets(name = "controlsSaid", roles = VariableRole.EVIDENCE, text = "what the BMCs said")
+        },
+        destructive = true,
+        plan = true,
+        inOrder = "group")
+@Component
+final class SwitchOnNodes implements Step {
+
+    private static final int MAX_LENGTH = 3500;
+
+    private final SwitchOnRequest request;
+    private final RestartTimeouts timeouts;
+
+    SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts) {
+        this.request = request;
+        this.timeouts = timeouts;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        Map<Target, SwitchOnProgress> answers = request.send(context, RestartSelection.of(plan, context));
+        StringBuilder notes = new StringBuilder();
+        answers.forEach((target, answer) -> {
+            if (!answer.remark().isEmpty()) {
+                String text = target.node() + ": " + answer.remark();
+                context.note(text);
+                notes.append(text).append(".\n");
+            }
+        });
+        boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
+        Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
+        String now = context.now().toString();
+        String remarks = Excerpt.of(notes.toString().strip(), MAX_LENGTH);
+        return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
+    }
+}

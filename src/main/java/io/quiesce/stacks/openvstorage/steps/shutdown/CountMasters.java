@@ -1,0 +1,53 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.shutdown.QuorumGuard;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.support.Excerpt;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Counts live just before the server is powered off, instead of relying on the survey. */
+@Described(
+        name = "Count masters",
+        keywords = {"quorum", "Arakoon"},
+        text = "Asks every Arakoon cluster which masters are healthy, and counts whether more than half "
+                + "of them stay without the server of the approved plan.",
+        sets = {
+            @Described.Sets(name = "quorumStays", text = "true if the server may go"),
+            @Described.Sets(name = "keptOnline", roles = VariableRole.END_REASON, text = "why it may not")
+        },
+        refusesOnly = true,
+        plan = true,
+        doneWhen = "quorumStays")
+@Component
+final class CountMasters implements Step {
+
+    private static final int MAX_REASON = 3900;
+
+    @Override
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        Target server = new Target(plan.cluster(), plan.server());
+        QuorumVerdict quorum = MasterCount.without(server, context);
+        if (quorum instanceof QuorumVerdict.MustStayOn refused) {
+            String reason = noteKeptOnline(context, server.node(), refused.why());
+            return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
+        }
+        context.note(QuorumGuard.sentence(quorum, server.node()));
+        return Outcome.done(Map.of("quorumStays", true));
+    }
+
+    /** Notes why the server was not stopped. Returns the reason, shortened to fit a process variable. */
+    static String noteKeptOnline(StepContext context, String server, String why) {
+        context.note(server + " was not stopped: " + why);
+        return Excerpt.of(why, MAX_REASON);
+    }
+}

@@ -1,0 +1,112 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.health.NodeBasics;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.Arakoon;
+import io.quiesce.stacks.openvstorage.node.MemberState;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
+import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.Sighting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Looks at every node of a cluster at the same time and changes nothing. */
+@Component
+final class EnvironmentProbe {
+
+    private final PresenceProbe presenceProbe;
+
+    EnvironmentProbe(PresenceProbe presenceProbe) {
+        this.presenceProbe = presenceProbe;
+    }
+
+    /** All readings of one node. */
+    private record SurveyReadings(
+            Reading<NodeBasics> node,
+            Optional<Reading<MachineListing>> machines,
+            Optional<Reading<VolumeReport>> volumes,
+            Optional<Reading<Map<String, MemberState>>> arakoon,
+            Optional<Reading<RabbitState>> rabbit) {}
+
+    Survey survey(Cluster cluster, StepContext context) {
+        Map<Target, SurveyReadings> visits =
+                context.fanOut().over(OpenVStorage.targets(cluster), target -> visit(cluster, target, context));
+        return new Survey(
+                cluster,
+                readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
+                readings(visits, SurveyReadings::volumes),
+                readings(visits, SurveyReadings::machines),
+                readings(visits, SurveyReadings::arakoon),
+                readings(visits, SurveyReadings::rabbit),
+                readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
+                readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
+                provedOff(visits, context));
+    }
+
+    /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
+    private Set<Target> provedOff(Map<Target, SurveyReadings> visits, StepContext context) {
+        Set<Target> silent = visits.entrySet().stream()
+                .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
+                        && Sighting.mayBeOff(failed.result()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (silent.isEmpty()) {
+            return Set.of();
+        }
+        Map<Target, Sighting> sightings = new TreeMap<>(presenceProbe.ask(silent, context.runner()));
+        sightings.values().removeIf(sighting -> !sighting.isProvedOff());
+        return sightings.keySet();
+    }
+
+    private static SurveyReadings visit(Cluster cluster, Target target, StepContext context) {
+        CommandRunner runner = context.runner();
+        Reading<NodeBasics> node =
+                new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
+        if (!(node instanceof Reading.Read<NodeBasics> read)) {
+            return new SurveyReadings(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        }
+        NodeFacts facts = read.value().facts();
+        List<VPoolAccess> pools =
+                Flush.accessesByNode(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
+        boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
+        return new SurveyReadings(
+                node,
+                readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
+                readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)),
+                readIf(facts.isMaster(), () -> new Arakoon(runner).members(target, facts)),
+                readIf(facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
+    }
+
+    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> look) {
+        return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
+    }
+
+    private static <T> Map<Target, T> readings(
+            Map<Target, SurveyReadings> visits, Function<SurveyReadings, Optional<T>> part) {
+        Map<Target, T> readings = new TreeMap<>();
+        visits.forEach((target, visit) -> part.apply(visit).ifPresent(reading -> readings.put(target, reading)));
+        return readings;
+    }
+}

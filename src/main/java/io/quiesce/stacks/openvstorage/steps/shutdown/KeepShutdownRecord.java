@@ -1,0 +1,36 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.planning.ApprovedPlan;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.springframework.stereotype.Component;
+
+/** Must run before the first node is powered off. */
+@Described(
+        name = "Save shutdown record",
+        text = "Writes down what ran where, from the approved plan, for the restart. It asks no node.",
+        raisesStepFailed = false,
+        plan = true)
+@Component
+final class KeepShutdownRecord implements JavaDelegate {
+
+    private final ApprovedPlan plans;
+    private final ShutdownRecords records;
+
+    KeepShutdownRecord(ApprovedPlan plans, ShutdownRecords records) {
+        this.plans = plans;
+        this.records = records;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        SurveyedShutdown surveyed = plans.of(runId, SurveyedShutdown.class);
+        records.change(runId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
+                .withLeftOut(surveyed.plan().leftOut()));
+    }
+}

@@ -1,0 +1,55 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.arakoon.ArakoonCensus;
+import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.Arakoon;
+import io.quiesce.stacks.openvstorage.node.MemberState;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.QuorumGuard;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Counts the healthy masters of every Arakoon cluster, and checks whether enough remain without one server. */
+final class MasterCount {
+
+    private MasterCount() {}
+
+    /** Decides from the readings of a fresh survey. */
+    static QuorumVerdict without(Target server, Survey survey) {
+        return QuorumGuard.decide(
+                ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
+    }
+
+    /** Decides by asking every node now. */
+    static QuorumVerdict without(Target server, StepContext context) {
+        Cluster cluster = context.cluster();
+
+        Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
+        Map<Target, Reading<Map<String, MemberState>>> masters = new TreeMap<>();
+        context.fanOut()
+                .over(OpenVStorage.targets(cluster), target -> read(target, context))
+                .forEach((target, readings) -> {
+                    nodes.put(target, readings.node());
+                    readings.masters().ifPresent(reading -> masters.put(target, reading));
+                });
+        return QuorumGuard.decide(ArakoonCensus.count(cluster, nodes, masters), server.node());
+    }
+
+    private record QuorumReadings(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}
+
+    private static QuorumReadings read(Target target, StepContext context) {
+        Reading<NodeFacts> node = new NodeExaminer(context.runner(), context.clock()).facts(target);
+        return new QuorumReadings(
+                node,
+                node.asOptional()
+                        .map(facts -> Reading.readable(() -> new Arakoon(context.runner()).members(target, facts))));
+    }
+}

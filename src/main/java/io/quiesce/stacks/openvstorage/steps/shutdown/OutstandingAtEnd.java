@@ -1,0 +1,152 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.DebtKind;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Computes the debts at the end of a shutdown or a single-server stop. Pure.
+ *
+ * @param plan the approved plan
+ * @param record the record of what the run found and did
+ * @param notFlushed the nodes, vPools and volumes (as {@code vpool/id}) that people skipped during the flush
+ * @param notDeleted volumes whose snapshots people left behind
+ */
+record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushed, Set<String> notDeleted) {
+
+    OutstandingAtEnd {
+        notFlushed = Set.copyOf(notFlushed);
+        notDeleted = Set.copyOf(notDeleted);
+    }
+
+    /**
+     * @param isAnyNodeOff whether any node was asked to power off; unflushed data is safe while its node stays on
+     * @param flush the last sample of the flush; empty if there was none
+     * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
+     */
+    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<DrainRow> rest) {
+        List<Debt> debts = new ArrayList<>();
+        if (isAnyNodeOff) {
+            unflushed(flush, rest).ifPresent(debts::add);
+        }
+        Debt.of(DebtKind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
+        Stream<String> snapshots = record.flushed()
+                ? volumes()
+                : Stream.concat(notDeleted.stream(), volumesOfSkippedNodes()).distinct();
+        Debt.of(DebtKind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
+        return debts;
+    }
+
+    /** A node may have made its snapshots before it stopped answering. */
+    private Stream<String> volumesOfSkippedNodes() {
+        return plan.pools().stream()
+                .filter(pool -> notFlushed.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys);
+    }
+
+    private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
+        Map<String, String> sizes = new TreeMap<>();
+        rest.forEach(row -> sizes.put(row.what(), row.left()));
+        Set<String> named = unflushedVolumes(flush, rest);
+        int unnamed = (int) Math.max(0, flush.map(Sample::left).orElse(0L) - rest.size());
+        List<String> labels =
+                named.stream().map(key -> labelWithSize(key, sizes)).toList();
+        return named.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Debt(DebtKind.UNFLUSHED, named.size() + unnamed, labels));
+    }
+
+    private Set<String> unflushedVolumes(Optional<Sample> flush, List<DrainRow> rest) {
+        Set<String> named = new TreeSet<>(
+                flush.isPresent()
+                        ? rest.stream().map(DrainRow::what).toList()
+                        : volumes().toList());
+        plan.pools().stream()
+                .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .forEach(named::add);
+        volumes().filter(notFlushed::contains).forEach(named::add);
+        return named;
+    }
+
+    /** Groups by node what was not flushed, including what a person left out at the start. See {@link #all}. */
+    List<UnflushedWrites> unflushedByNode(Optional<Sample> flush, List<DrainRow> rest) {
+        Set<String> keys = unflushedVolumes(flush, rest);
+        if (flush.map(Sample::left).orElse(0L) > rest.size()) {
+            // the sample does not name them all
+            volumes().forEach(keys::add);
+        }
+        plan.leftOut().stream().filter(name -> name.contains("/")).forEach(keys::add);
+        Map<String, String> owners = new HashMap<>();
+        plan.pools().forEach(pool -> PlannedFlush.volumeKeys(pool).forEach(key -> owners.put(key, pool.node())));
+        Map<String, Long> bytes = new HashMap<>();
+        for (DrainRow row : rest) {
+            bytes.put(row.what(), Objects.requireNonNullElse(row.bytes(), 0L));
+            if (plan.pools().stream().anyMatch(pool -> pool.node().equals(row.node()))) {
+                owners.put(row.what(), row.node());
+            }
+        }
+        List<UnflushedWrites> byNode = new ArrayList<>();
+        keys.stream()
+                .collect(Collectors.groupingBy(key -> owners.getOrDefault(key, ""), TreeMap::new, Collectors.toList()))
+                .forEach((node, its) -> byNode.add(new UnflushedWrites(
+                        node,
+                        its,
+                        its.stream()
+                                .map(key -> plan.disks().getOrDefault(key, key))
+                                .toList(),
+                        // a sum without some of its parts would be no upper bound
+                        its.stream().allMatch(key -> bytes.getOrDefault(key, 0L) > 0)
+                                ? its.stream()
+                                        .mapToLong(key -> bytes.getOrDefault(key, 0L))
+                                        .sum()
+                                : 0)));
+        return byNode;
+    }
+
+    /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e)}. */
+    private String label(String volume) {
+        String disk = plan.disks().get(volume);
+        return disk == null ? volume : "%s (%s)".formatted(disk, volume);
+    }
+
+    private String labelWithSize(String volume, Map<String, String> sizes) {
+        String size = sizes.get(volume);
+        return size == null || size.isEmpty() ? label(volume) : label(volume) + ", " + size;
+    }
+
+    private Stream<String> volumes() {
+        return Stream.concat(
+                        plan.pools().stream().flatMap(PlannedFlush::volumeKeys),
+                        plan.notFlushed().stream().map(ShutdownPlan.Unflushed::volume))
+                .distinct();
+    }
+
+    /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */
+    private List<String> nodesLeftOn() {
+        return record.roles().isEmpty()
+                ? List.of()
+                : Stream.of(plan.extras(), plan.masters(), plan.backends())
+                        .flatMap(List::stream)
+                        .map(NodeToPowerOff::node)
+                        .filter(node -> !record.isStopped(node))
+                        .toList();
+    }
+}

@@ -1,0 +1,179 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.DebtKind;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.DeleteSnapshots;
+import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.support.RecordPerRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Gathers the stored facts of a run to compute its debts at the end. */
+@Component
+public final class OutstandingOfShutdown {
+
+    private final ApprovedPlan plans;
+    private final ShutdownRecords records;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final Drains drains;
+    private final Cautions cautions;
+    private final NodeReboots reboots;
+
+    OutstandingOfShutdown(
+            ApprovedPlan plans,
+            ShutdownRecords records,
+            RecordPerRun<HealthRecord> healthRecords,
+            Transcript transcript,
+            Decisions decisions,
+            Drains drains,
+            Cautions cautions,
+            NodeReboots reboots) {
+        this.plans = plans;
+        this.records = records;
+        this.healthRecords = healthRecords;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.drains = drains;
+        this.cautions = cautions;
+        this.reboots = reboots;
+    }
+
+    public List<Debt> of(String runId) {
+        List<Debt> debts = new ArrayList<>();
+        plan(runId).ifPresent(plan -> debts.addAll(debtsOfPlan(runId, plan)));
+        Debt.of(DebtKind.PROBE_FILES, healthRecords.of(runId).probed()).ifPresent(debts::add);
+        return debts;
+    }
+
+    private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
+        Optional<Sample> last = lastSample(runId);
+        return atEnd(runId, plan)
+                .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
+    }
+
+    /** A node that was told to reboot counts until it is back, and can upload its data again. */
+    private boolean isAnyNodeOff(String runId) {
+        return !transcript.powerOffRequests(runId).isEmpty()
+                || reboots.of(List.of(runId)).stream()
+                        .anyMatch(reboot -> reboot.requestedAt() != null && !reboot.isOver());
+    }
+
+    private Optional<Sample> lastSample(String runId) {
+        return transcript.samples(runId, SampleFlush.DRAIN).stream().reduce((earlier, later) -> later);
+    }
+
+    private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
+        return new OutstandingAtEnd(
+                plan,
+                records.of(runId),
+                decisions.skipped(runId, Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class))),
+                decisions.skipped(runId, Set.of(Step.beanOf(DeleteSnapshots.class))));
+    }
+
+    /** Returns what the run left unflushed when it powered nodes off. */
+    private List<UnflushedWrites> unflushed(String runId) {
+        Optional<Sample> last = lastSample(runId);
+        return plan(runId)
+                .filter(plan -> isAnyNodeOff(runId))
+                .map(plan -> atEnd(runId, plan)
+                        .unflushedByNode(last, last.map(drains::read).orElse(List.of())))
+                .orElse(List.of());
+    }
+
+    /** Warns of the data that the run left unflushed. A complete flush of a node ends the earlier warnings about it. */
+    public void keepCautions(String runId) {
+        Optional<ShutdownPlan> plan = plan(runId).filter(any -> isAnyNodeOff(runId));
+        if (plan.isEmpty()) {
+            return;
+        }
+        String cluster = plan.get().cluster();
+        List<UnflushedWrites> unflushed = unflushed(runId);
+        lastSample(runId).filter(any -> unflushed.isEmpty()).ifPresent(flush -> {
+            Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
+            (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
+                    .forEach(node -> cautions.clear(cluster, node, UnflushedWrites.TOPIC, flush.at()));
+        });
+        unflushed.forEach(data ->
+                cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedWrites.TOPIC, data.warning())));
+    }
+
+    /**
+     * Returns the data that earlier runs left unflushed, and that nobody has seen in the backend since.
+     *
+     * @param toUndo the run that the restart undoes; if an earlier release ran it, it has stored no warning
+     */
+    public List<UnflushedWrites> stillUnflushed(String cluster, Optional<String> toUndo) {
+        Map<String, UnflushedWrites> byNode = new TreeMap<>();
+        toUndo.filter(run -> cautions.of(run).isEmpty())
+                .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
+        for (String run : cautions.runsWithOpen(cluster, UnflushedWrites.TOPIC)) {
+            List<String> open = cautions.of(run).stream()
+                    .filter(Caution::stillHolds)
+                    .map(Caution::node)
+                    .toList();
+            unflushed(run).stream()
+                    .filter(data -> open.contains(data.node()))
+                    .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::and));
+        }
+        return List.copyOf(byNode.values());
+    }
+
+    /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
+    public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
+        ShutdownRecord record = records.of(context.runId());
+        Optional<ShutdownPlan> plan = plan(context.runId());
+        if (plan.isEmpty() || record.machines().isEmpty()) {
+            return List.of();
+        }
+        RunningGuests now = RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, context);
+        Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
+        Set<String> silent = now.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
+        nodes.forEach((node, presence) -> {
+            if (presence == NodePresence.UNKNOWN) {
+                silent.add(node);
+            }
+        });
+        return record.machines().stream()
+                .filter(machine -> !running.contains(machine.name()) && !silent.contains(machine.node()))
+                .map(MachineToStop::name)
+                .toList();
+    }
+
+    /** Empty for a run that has stopped nothing: its plan is of another kind, or it has none. */
+    private Optional<ShutdownPlan> plan(String runId) {
+        return records.of(runId).equals(ShutdownRecord.EMPTY)
+                ? Optional.empty()
+                : plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+    }
+}

@@ -1,0 +1,85 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.planning.AnyPlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Prevents any step from powering off Open vStorage nodes while the run still has debts. */
+@Component
+public final class PowerOffGate {
+
+    /** The shared steps that can power nodes off. A node that is skipped there stays on. */
+    private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
+
+    private final AnyPlan plans;
+    private final ShutdownRecords records;
+    private final Decisions decisions;
+    private final PowerOffProbe look;
+
+    PowerOffGate(AnyPlan plans, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
+        this.plans = plans;
+        this.records = records;
+        this.decisions = decisions;
+        this.look = look;
+    }
+
+    /** @param isOnItsWay whether the debt may clear by waiting */
+    record Owed(Failure failure, boolean isOnItsWay) {}
+
+    /** Returns the first debt; empty if the nodes may be powered off. */
+    Optional<Owed> owed(StepContext context, ShutdownPlan plan, Set<String> going) {
+        PowerOffPreconditions debts = preconditions(context.runId(), plan);
+        BeforePowerOff seen = look.before(going, debts, context);
+        List<MachineToStop> writers = debts.unexcused(seen.guests()).asPlanned();
+        if (!writers.isEmpty() && !seen.flush().isEmpty()) {
+            records.change(
+                    context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlush.DUE));
+        }
+        return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
+    }
+
+    PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
+        ShutdownRecord record = records.of(runId);
+        Set<String> leftOut = new TreeSet<>(record.leftOut());
+        leftOut.addAll(decisions.skipped(runId, GuestsOfPlan.STEPS));
+        leftOut.addAll(decisions.skipped(runId, SHUTTING_DOWN));
+        leftOut.addAll(plan.leftOut());
+        return new PowerOffPreconditions(plan, record, leftOut);
+    }
+
+    /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
+    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+
+        if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
+            return Optional.empty();
+        }
+        Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
+        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed) {
+            return owed(context, surveyed.plan(), nodes).map(Owed::failure);
+        }
+        String text =
+                "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
+        return Optional.of(Failure.of(NO_FLUSH_PLANNED, "Shut down hosts", text)
+                .onNodes(nodes)
+                .skippedBy(PowerOffSentences.ALL_STAY_ON));
+    }
+}

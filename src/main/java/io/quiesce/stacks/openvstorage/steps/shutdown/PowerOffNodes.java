@@ -1,0 +1,142 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.Owed;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.LeaveOutCode;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.switching.GoOffRequest;
+import io.quiesce.steps.switching.PowerWait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** {@link PowerOffPreconditions} holds the conditions for a power-off. */
+@Described(
+        name = "Power off nodes",
+        version = 2,
+        text = "The step tells each of the chosen nodes to shut down. Before that it checks whether "
+                + "the run did what the approved plan promised. All volumes are flushed, and no "
+                + "snapshot of this run is left. No virtual machine runs. The nodes that go before are "
+                + "down. If one server goes off alone, the cluster keeps its quorum.",
+        parts = PowerOffSelection.class,
+        destructive = true,
+        plan = true,
+        inOrder = "group",
+        needs = {
+            "sampleVirtualMachines",
+            "sampleFlush or force:proceed",
+            "keepShutdownRecord or surveyServer",
+            "countMasters or surveyEnvironment"
+        },
+        owes = "waitUntilDown")
+@Component
+final class PowerOffNodes implements Step {
+
+    private static final int MAX_NAMED = 5;
+
+    private final ShutdownRecords records;
+    private final PowerOffGate gate;
+    private final MayStop mayStop;
+    private final OwnControllers controllers;
+    private final GoOffRequest request;
+    private final DrainSettings settings;
+    private final SecondDrain secondDrain;
+    private final Decisions decisions;
+    private final LiveObstacles obstacles;
+
+    PowerOffNodes(
+            ShutdownRecords records,
+            PowerOffGate gate,
+            MayStop mayStop,
+            OwnControllers controllers,
+            GoOffRequest request,
+            DrainSettings settings,
+            SecondDrain secondDrain,
+            Decisions decisions,
+            LiveObstacles obstacles) {
+        this.records = records;
+        this.gate = gate;
+        this.mayStop = mayStop;
+        this.controllers = controllers;
+        this.request = request;
+        this.settings = settings;
+        this.secondDrain = secondDrain;
+        this.decisions = decisions;
+        this.obstacles = obstacles;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        Map<Target, String> machineIds = new TreeMap<>();
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context)) {
+            machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
+        }
+        if (machineIds.isEmpty()) {
+            return Outcome.done();
+        }
+        Set<String> going =
+                machineIds.keySet().stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
+        Optional<Outcome> draining = secondDrain.advance(context, name(), plan, List.copyOf(going));
+        if (draining.isPresent()) {
+            return draining.get();
+        }
+        Optional<Owed> owed = gate.owed(context, plan, going);
+        Duration waited = context.waited();
+        if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
+            return Outcome.again(PowerWait.pauseUntilOff(waited));
+        }
+        if (owed.isPresent()) {
+            // if a person skips this failure, the run goes on without these nodes
+            Failure failure = owed.get().failure();
+            going.addAll(failure.objects());
+            return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
+        }
+        Optional<Outcome> refusal = plan.ofOneServer()
+                ? mayStop.ask(context, name(), machineIds.keySet())
+                : usedByGuestThatStays(context, machineIds.keySet());
+        return refusal.orElseGet(() -> powerOff(context, machineIds));
+    }
+
+    /** To leave a node on excuses its own volumes, but not what its guests still write to those of other nodes. */
+    private Optional<Outcome> usedByGuestThatStays(StepContext context, Set<Target> going) {
+        SurveyedShutdown approved = context.approvedPlan(SurveyedShutdown.class);
+        Set<String> staying = new TreeSet<>(PowerOffSelection.leftOn(decisions, context.runId()));
+        approved.findings().stream()
+                .filter(finding -> LeaveOutCode.NODE_UP.id().equals(finding.code()))
+                .forEach(finding -> staying.add(finding.subject()));
+        List<Finding> guests =
+                staying.isEmpty() ? List.of() : obstacles.guestsOn(staying, context, approved.plan(), going);
+        return guests.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.failed(
+                        Failure.of(OpenVStorageFailureReason.NODE_NEEDED, name(), Finding.sentences(guests, MAX_NAMED))
+                                .onNodes(going.stream().map(Target::node).toList())
+                                .skippedBy(PowerOffSentences.THESE_STAY_ON)));
+    }
+
+    private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {
+        controllers.beforeChange(context.runId(), machineIds.keySet(), context.runner());
+        return request.send(context, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
+    }
+}

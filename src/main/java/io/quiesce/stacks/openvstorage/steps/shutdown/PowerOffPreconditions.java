@@ -1,0 +1,186 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.EARLIER_NODE_UP;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Step;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.support.Sighting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the debts that forbid a power-off: promises of the approved plan that are neither fulfilled nor knowingly left
+ * out. The result does not depend on which diagram or request led to the power-off. Pure.
+ *
+ * @param plan the approved plan
+ * @param record the progress of the run
+ * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that people decided to go on without
+ */
+record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<String> leftOut) {
+
+    PowerOffPreconditions {
+        leftOut = Set.copyOf(leftOut);
+    }
+
+    /** Returns the first debt; empty if the nodes may be powered off. */
+    Optional<Failure> first(BeforePowerOff seen) {
+        return unfinishedFlush(seen)
+                .or(() -> undeletedSnapshots(seen))
+                .or(() -> arrivingSnapshots(seen))
+                .or(() -> runningMachines(seen))
+                .or(this::writesSinceFlush)
+                .or(() -> earlierNodesStillUp(seen.earlier()));
+    }
+
+    /** Whether the first debt is a snapshot on its way to the backend. That debt clears by itself within minutes. */
+    boolean isOnItsWay(BeforePowerOff seen) {
+        Optional<Failure> arriving = arrivingSnapshots(seen);
+        return arriving.isPresent() && first(seen).equals(arriving);
+    }
+
+    /** Reading the state of a volume needs Arakoon, and Arakoon needs a majority of the masters. */
+    boolean canVolumesBeAsked() {
+        long off = mastersOff();
+        // count from the record too: a master that was left out of the plan still answers
+        long masters = record.roles().values().stream()
+                .filter(OpenVStorage.MASTER.word()::equals)
+                .count();
+        return off == 0 || 2 * off < Math.max(masters, plan.masters().size());
+    }
+
+    private long mastersOff() {
+        return plan.masters().stream()
+                .filter(master -> record.isStopped(master.node()))
+                .count();
+    }
+
+    private Optional<Failure> unfinishedFlush(BeforePowerOff seen) {
+        List<String> promised = promisedVolumes();
+        if (!seen.askedOff().isEmpty() || promised.isEmpty()) {
+            return Optional.empty();
+        }
+        if (seen.flush().isEmpty()) {
+            return Optional.of(PowerOffSentences.noFlush(promised));
+        }
+        long left = seen.consent().uncovered(seen.flush().get(seen.flush().size() - 1));
+        return left == 0 ? Optional.empty() : Optional.of(PowerOffSentences.notFlushed(left));
+    }
+
+    private List<String> promisedVolumes() {
+        return plan.pools().stream()
+                .filter(pool -> !leftOut.contains(pool.node()) && !leftOut.contains(pool.vpool()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .filter(volume -> !leftOut.contains(volume))
+                .toList();
+    }
+
+    /** Once a master is off, silence must not halt the shutdown: some Arakoon clusters span only a few masters. */
+    private Optional<Failure> undeletedSnapshots(BeforePowerOff seen) {
+        if (seen.volumes().isEmpty() || mastersOff() > 0) {
+            return Optional.empty();
+        }
+        VolumeSample sample = seen.volumes().get();
+        Optional<Failure> silence =
+                PlannedFlush.silence(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
+        if (silence.isPresent()) {
+            return silence.map(failure -> failure.withObjects(List.of()).skippedBy(PowerOffSentences.ALL_STAY_ON));
+        }
+        List<String> left = sample.volumes().stream()
+                .filter(volume -> !volume.snapshots().isEmpty())
+                .map(Volume::key)
+                .toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsLeft(left));
+    }
+
+    /** Open vStorage keeps making snapshots. A volume may fail to start if its last snapshot is only half uploaded. */
+    private Optional<Failure> arrivingSnapshots(BeforePowerOff seen) {
+        if (seen.volumes().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> busy = seen.volumes().get().volumes().stream()
+                .filter(volume -> volume.state() == VolumeState.PENDING && !leftOut.contains(volume.vpool()))
+                .map(Volume::key)
+                .filter(volume ->
+                        !leftOut.contains(volume) && !seen.consent().covered().contains(volume))
+                .toList();
+        return busy.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsArriving(busy));
+    }
+
+    /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */
+    private Optional<Failure> runningMachines(BeforePowerOff seen) {
+        RunningGuests guests = seen.guests();
+        Map<Target, String> owed = new TreeMap<>(guests.upButUnread(seen.askedOff()));
+        owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
+        owed.keySet().removeIf(target -> leftOut.contains(target.node()));
+        unexcused(guests)
+                .running()
+                .forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
+        return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
+    }
+
+    /** A single server can wait, so no skip excuses the guests that are seen running there. */
+    RunningGuests unexcused(RunningGuests guests) {
+        Map<Target, List<VirtualMachine>> running = new TreeMap<>(guests.running());
+        running.keySet().removeIf(target -> !plan.ofOneServer() && leftOut.contains(target.node()));
+        return new RunningGuests(running, guests.failed());
+    }
+
+    private Optional<Failure> writesSinceFlush() {
+        return record.secondFlush() == SecondFlush.DUE
+                ? Optional.of(PowerOffSentences.writtenSinceFlush())
+                : Optional.empty();
+    }
+
+    private Optional<Failure> earlierNodesStillUp(Map<Target, Sighting> earlier) {
+        Map<Target, String> up = new TreeMap<>();
+        earlier.forEach((target, seen) -> {
+            // the route to a stopped node may lead through a host that was powered off later
+            if (!seen.isDown() && !(seen.isNoWay() && record.isStopped(target.node()))) {
+                up.put(target, PowerOffSentences.notDown(seen));
+            }
+        });
+        return PowerOffSentences.onNodes(EARLIER_NODE_UP, up);
+    }
+
+    /**
+     * The nodes that go before these: extras before masters, one master after the other, and backend nodes last.
+     *
+     * @param going the nodes that are to go off now
+     */
+    List<Target> nodesBefore(Set<String> going) {
+        List<String> order = Stream.concat(plan.extras().stream(), plan.masters().stream())
+                .map(NodeToPowerOff::node)
+                .toList();
+        boolean backendsGo = plan.backends().stream().map(NodeToPowerOff::node).anyMatch(going::contains);
+        int firstGoing = order.stream()
+                .filter(going::contains)
+                .findFirst()
+                .map(order::indexOf)
+                .orElse(0);
+        if (!backendsGo && firstGoing < plan.extras().size()) {
+            return List.of(); // the extras go together
+        }
+        List<String> earlier = backendsGo ? order : order.subList(0, firstGoing);
+        return earlier.stream()
+                .filter(node -> !leftOut.contains(node))
+                .map(node -> new Target(plan.cluster(), node))
+                .toList();
+    }
+}

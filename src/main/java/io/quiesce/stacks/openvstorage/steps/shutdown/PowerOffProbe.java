@@ -1,0 +1,80 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
+import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.Sighting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Gathers the facts that {@link PowerOffPreconditions} needs. */
+@Component
+final class PowerOffProbe {
+
+    /** Keeps the list of excluded volumes somewhat below the length limit of a Linux command line. */
+    private static final int MAX_EXCEPTED = 2000;
+
+    private static final Reading<VolumeReport> NOTHING =
+            new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
+
+    private final Transcript transcript;
+    private final FlushConsents consents;
+    private final PresenceProbe presenceProbe;
+
+    PowerOffProbe(Transcript transcript, FlushConsents consents, PresenceProbe presenceProbe) {
+        this.transcript = transcript;
+        this.consents = consents;
+        this.presenceProbe = presenceProbe;
+    }
+
+    BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, StepContext context) {
+        ShutdownPlan plan = debts.plan();
+        String runId = context.runId();
+        Set<String> off = transcript.powerOffRequests(runId).keySet();
+        List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
+        Optional<VolumeSample> volumes =
+                debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
+        // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
+        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
+        List<Target> earlier = debts.nodesBefore(going);
+
+        Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
+        return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings);
+    }
+
+    /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
+    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, StepContext context) {
+        Volumes volumes = new Volumes(context.runner());
+        String snapshot = LeftoverNames.snapshot(context.runId());
+        Set<String> volumesOfOffNodes = plan.pools().stream()
+                .filter(pool -> off.contains(pool.node()))
+                .flatMap(pool -> pool.volumes().stream())
+                .limit(MAX_EXCEPTED)
+                .collect(Collectors.toSet());
+        return PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
+            if (off.contains(target.node())) {
+                return NOTHING;
+            }
+            Reading<VolumeReport> report = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
+            boolean isSilent =
+                    report instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
+            return isSilent && !off.isEmpty() ? NOTHING : report;
+        });
+    }
+}

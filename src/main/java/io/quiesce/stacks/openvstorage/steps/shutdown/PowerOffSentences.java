@@ -1,0 +1,88 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Step;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Sighting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the debts that {@link PowerOffPreconditions} finds. */
+final class PowerOffSentences {
+
+    static final String THESE_STAY_ON = "These nodes stay on; the run goes on with the rest.";
+    static final String ALL_STAY_ON = "The nodes stay on.";
+
+    private static final int MAX_NAMED = 5;
+
+    private PowerOffSentences() {}
+
+    static Failure noFlush(List<String> promised) {
+        return debt(
+                FLUSH_NOT_BEGUN,
+                "The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
+                        .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
+    }
+
+    static Failure notFlushed(long volumes) {
+        return debt(
+                FLUSH_UNFINISHED,
+                "%s of this run %s not flushed. No node goes off before."
+                        .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
+    }
+
+    static Failure writtenSinceFlush() {
+        return debt(
+                FLUSH_UNFINISHED,
+                "Volumes were in use after their flush. No node goes off before they are flushed again.");
+    }
+
+    static Failure snapshotsLeft(List<String> volumes) {
+        return debt(
+                SNAPSHOTS_LEFT,
+                "Snapshots of this run are still there: %s. No node goes off before they are gone."
+                        .formatted(String.join(", ", volumes)));
+    }
+
+    static Failure snapshotsArriving(List<String> volumes) {
+        return debt(
+                SNAPSHOT_IN_TRANSFER,
+                "A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
+                        .formatted(Naming.firstFew(volumes, MAX_NAMED)));
+    }
+
+    static String machinesUnknown(String why) {
+        return "whether virtual machines run there is not known: " + why;
+    }
+
+    static String machinesRun(List<VirtualMachine> machines) {
+        return "%s: running again. What was written since the flush is not in the backend. Retry stops the virtual machines and flushes again"
+                .formatted(machines.stream().map(VirtualMachine::name).collect(Collectors.joining(", ")));
+    }
+
+    static String notDown(Sighting sighting) {
+        return "it is not down, and the plan has it go before"
+                + sighting.bothSides().map(text -> ": " + text).orElse("");
+    }
+
+    static Optional<Failure> onNodes(FailureReason reason, Map<Target, String> owed) {
+        return owed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Failures.onNodes(reason, Step.nameOf(PowerOffNodes.class), owed, THESE_STAY_ON));
+    }
+
+    private static Failure debt(FailureReason reason, String text) {
+        return Failure.of(reason, Step.nameOf(PowerOffNodes.class), text).skippedBy(ALL_STAY_ON);
+    }
+}

@@ -1,0 +1,120 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.steps.planning.AnyPlan;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps any diagram from patching or rebooting an Open vStorage node that is still in service. It
+ * asks the hosts anew each time, since a patch or a question may take hours.
+ */
+@Component
+public final class RebootGate {
+
+    private static final String STEP = "Reboot hosts";
+    private static final String SKIPPING = "The node is not rebooted. The run goes on.";
+
+    private final AnyPlan plans;
+    private final PowerOffGate powerOff;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final ShutdownRecords records;
+    private final SecondDrain secondDrain;
+
+    RebootGate(
+            AnyPlan plans,
+            PowerOffGate powerOff,
+            Transcript transcript,
+            Decisions decisions,
+            ShutdownRecords records,
+            SecondDrain secondDrain) {
+        this.plans = plans;
+        this.powerOff = powerOff;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.records = records;
+        this.secondDrain = secondDrain;
+    }
+
+    /** See {@link SecondDrain}. Does nothing for nodes that {@link #owed} refuses anyway. */
+    public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
+        List<String> nodes = going.stream().map(Target::node).toList();
+        return context.cluster().stack().equals(OpenVStorage.STACK)
+                        && plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+                        && nodes.equals(List.of(surveyed.plan().server()))
+                        && skippedDrain(context.runId(), nodes.get(0)).isEmpty()
+                ? secondDrain.advance(context, step, surveyed.plan(), nodes)
+                : Optional.empty();
+    }
+
+    /** Returns empty if the nodes may go, or belong to another stack. */
+    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+        if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
+            return Optional.empty();
+        }
+        List<String> nodes = going.stream().map(Target::node).toList();
+        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+                && nodes.equals(List.of(surveyed.plan().server()))) {
+            return skippedDrain(context.runId(), nodes.get(0))
+                    .or(() -> owed(context, surveyed.plan()))
+                    .map(failure -> failure.onNodes(nodes).skippedBy(SKIPPING));
+        }
+        String text = "Only the one node of the plan is flushed, and known to be spare. Reboot each node by a run of "
+                + SurveyedShutdown.REBOOT + ".";
+        return Optional.of(
+                Failure.of(NO_FLUSH_PLANNED, STEP, text).onNodes(nodes).skippedBy("These nodes are not rebooted."));
+    }
+
+    private Optional<Failure> owed(StepContext context, ShutdownPlan plan) {
+        return powerOff.owed(context, plan, Set.of(plan.server()))
+                .map(PowerOffGate.Owed::failure)
+                .or(() -> earlyFlush(context.runId()));
+    }
+
+    /** A shutdown may be urgent, so it goes on when a person skips a whole node. A reboot can wait. */
+    private Optional<Failure> skippedDrain(String runId, String node) {
+        String text = "%s was skipped when its %s. Skip this step too, and start a new run for the node.";
+        if (decisions.skipped(runId, GuestsOfPlan.STEPS).contains(node)) {
+            return Optional.of(Failure.of(GUESTS_MAY_RUN, STEP, text.formatted(node, "guests were to stop")));
+        }
+        return records.of(runId).leftOut().contains(node)
+                ? Optional.of(Failure.of(FLUSH_UNFINISHED, STEP, text.formatted(node, "volumes were to be flushed")))
+                : Optional.empty();
+    }
+
+    /** The deployment rules order the steps before a power-off, but know nothing of a stack at the shared reboot. */
+    private Optional<Failure> earlyFlush(String runId) {
+        Optional<Instant> guestsStopped = lastSample(runId, GuestsOfPlan.DRAIN);
+        return lastSample(runId, SampleFlush.DRAIN)
+                .filter(flushed -> guestsStopped.filter(flushed::isBefore).isPresent())
+                .map(flushed -> Failure.of(
+                        FLUSH_UNFINISHED,
+                        STEP,
+                        "The volumes were flushed before the guests had stopped. Draw the flush after their stop."));
+    }
+
+    private Optional<Instant> lastSample(String runId, String drain) {
+        return transcript.samples(runId, drain).stream().map(Sample::at).reduce((earlier, later) -> later);
+    }
+}

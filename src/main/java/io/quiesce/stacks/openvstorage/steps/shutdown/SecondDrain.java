@@ -1,0 +1,221 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
+import io.quiesce.stacks.openvstorage.steps.flush.RepeatedFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.SharedSteps;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stops guests and flushes again just before nodes go: after a patch, which may start guests, after a writer was seen,
+ * and after a question. A guest that a person has started is stopped only after a <i>Retry</i>. {@link PowerOffGate}
+ * still has the last word.
+ */
+@Component
+public final class SecondDrain {
+
+    private static final Set<String> STEPS =
+            Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
+    private static final Set<String> FLUSH_STEPS =
+            Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class));
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+
+    private final PowerOffGate gate;
+    private final ShutdownRecords records;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final FlushConsents consents;
+    private final NodeReboots reboots;
+    private final GuestsOfPlan guests;
+    private final RepeatedFlush flush;
+    private final MayStop mayStop;
+
+    SecondDrain(
+            PowerOffGate gate,
+            ShutdownRecords records,
+            Transcript transcript,
+            Decisions decisions,
+            FlushConsents consents,
+            NodeReboots reboots,
+            GuestsOfPlan guests,
+            RepeatedFlush flush,
+            MayStop mayStop) {
+        this.gate = gate;
+        this.records = records;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.consents = consents;
+        this.reboots = reboots;
+        this.guests = guests;
+        this.flush = flush;
+        this.mayStop = mayStop;
+    }
+
+    /** Returns the outcome of the asking step while there is work to do; otherwise empty. */
+    Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
+        String runId = context.runId();
+        boolean isPatched = reboots.of(List.of(runId)).stream().anyMatch(NodeReboot::patched);
+        List<Sample> firstFlush = transcript.samples(runId, SampleFlush.DRAIN);
+        if (firstFlush.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isAllOn = transcript.powerOffRequests(runId).isEmpty();
+        Set<String> recovered = isAllOn ? recovered(context, plan) : Set.of();
+        // no probe runs while a question is open, so a guest may have started, written and stopped meanwhile
+        if (context.round() == 0 && isAllOn && (isRetry(runId) || !recovered.isEmpty())) {
+            // a skipped node may still have its first snapshot
+            records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE)
+                    .withFlushed(record.flushed() || !recovered.isEmpty()));
+        }
+        SecondFlush state = records.of(runId).secondFlush();
+        if (state == SecondFlush.DONE_AFTER_PATCH || (state == SecondFlush.NOT_DUE && !isPatched)) {
+            return Optional.empty();
+        }
+        PowerOffPreconditions debts = gate.preconditions(runId, plan);
+        Set<String> excused = new TreeSet<>(debts.leftOut());
+        excused.removeAll(recovered);
+        excused.addAll(transcript.powerOffRequests(runId).keySet());
+        excused.addAll(consents.of(runId, firstFlush).covered());
+        boolean isAfterQuestion =
+                !recovered.isEmpty() || decisions.latestAbout(runId, STEPS).isPresent();
+        return new Round(context, step, plan, going, excused).play(isPatched, isAfterQuestion);
+    }
+
+    /** The nodes that a person skipped in the drain and that answer again. They would go off without a flush. */
+    private Set<String> recovered(StepContext context, ShutdownPlan plan) {
+        Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
+        nodes.addAll(decisions.skipped(context.runId(), FLUSH_STEPS));
+        nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
+        nodes.removeAll(PowerOffSelection.leftOn(decisions, context.runId()));
+        if (!nodes.isEmpty()) {
+            RunningGuests.read(plan, node -> !nodes.contains(node), context)
+                    .notRead()
+                    .forEach((target, why) -> nodes.remove(target.node()));
+        }
+        return nodes;
+    }
+
+    private boolean isRetry(String runId) {
+        return decisions
+                .latestAbout(runId, STEPS)
+                .filter(decision -> decision.is(Decision.RETRY))
+                .isPresent();
+    }
+
+    private final class Round {
+
+        private final StepContext context;
+        private final String step;
+        private final ShutdownPlan plan;
+        private final List<String> going;
+        private final Set<String> excused;
+
+        Round(StepContext context, String step, ShutdownPlan plan, List<String> going, Set<String> excused) {
+            this.context = context;
+            this.step = step;
+            this.plan = plan;
+            this.going = going;
+            this.excused = excused;
+        }
+
+        Optional<Outcome> play(boolean isPatched, boolean isAfterQuestion) {
+            RunningGuests running = RunningGuests.read(plan, excused::contains, context);
+            boolean hasWriters =
+                    !running.running().isEmpty() || !running.notRead().isEmpty();
+            // a snapshot lacks what is written after it, so one from an earlier try does not count
+            if (hasWriters || (context.round() == 0 && isAfterQuestion)) {
+                Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
+                if (left.isPresent()) {
+                    return left.map(failure -> Outcome.disturbed(aboutGoing(failure)));
+                }
+            }
+            if (hasWriters) {
+                records.change(context.runId(), record -> record.withMachines(running.asPlanned())
+                        .withSecondFlush(SecondFlush.DUE));
+                return running.notRead().isEmpty() && (isPatched || isRetry(context.runId()))
+                        ? Optional.of(stop(running))
+                        : Optional.empty();
+            }
+            guests.noteStopped(context, plan, running);
+            return otherWriters().or(() -> flush(isPatched));
+        }
+
+        private Outcome stop(RunningGuests running) {
+            Outcome asked = guests.stopAgain(context, running, step);
+            if (asked instanceof Outcome.Failed failed) {
+                return new Outcome.Failed(aboutGoing(failed.failure()), failed.mayPass(), failed.learned());
+            }
+            List<String> names =
+                    running.asPlanned().stream().map(MachineToStop::name).toList();
+            return asked instanceof Outcome.Done
+                    ? waitFor(Failure.of(
+                            GUESTS_MAY_RUN,
+                            step,
+                            "Virtual machines were asked to shut down again, and still run: %s."
+                                    .formatted(String.join(", ", names))))
+                    : asked;
+        }
+
+        /** A guest on another node may still write, and then a flush would prove nothing. */
+        private Optional<Outcome> otherWriters() {
+            if (records.of(context.runId()).flushed()) {
+                return Optional.empty();
+            }
+            return plan.ofOneServer()
+                    ? mayStop.ask(context, step, Target.listOf(plan.cluster(), going))
+                    : Optional.empty();
+        }
+
+        private Optional<Outcome> flush(boolean isPatched) {
+            Optional<Failure> unfinished = flush.advance(context, step, plan, excused);
+            if (unfinished.isEmpty()) {
+                SecondFlush next = isPatched ? SecondFlush.DONE_AFTER_PATCH : SecondFlush.NOT_DUE;
+                records.change(context.runId(), record -> record.withSecondFlush(next));
+                context.note("The volumes were flushed again.");
+            }
+            return unfinished.map(this::waitFor);
+        }
+
+        private Outcome waitFor(Failure atTimeout) {
+            if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+                return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+            }
+            flush.deleteSnapshots(context, step, plan, excused)
+                    .ifPresent(left -> context.note("A snapshot of this run may be left on a volume."));
+            return Outcome.failed(aboutGoing(atTimeout));
+        }
+
+        private Failure aboutGoing(Failure failure) {
+            return failure.onNodes(going).skippedBy(PowerOffSentences.THESE_STAY_ON);
+        }
+    }
+}

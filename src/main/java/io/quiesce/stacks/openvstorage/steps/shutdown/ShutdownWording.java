@@ -1,0 +1,127 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import static io.quiesce.core.facts.StepKind.change;
+
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.runbooks.approval.NumberedRows;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.Guest;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Words the plan of a shutdown or a reboot for its approver. */
+final class ShutdownWording {
+
+    private ShutdownWording() {}
+
+    static PlanView view(Lease lease, SurveyedShutdown surveyed) {
+        ShutdownPlan plan = surveyed.plan();
+        String title = plan.ofOneServer()
+                ? "stop %s of %s".formatted(plan.server(), plan.cluster())
+                : "shut down " + plan.cluster();
+        return PlanView.of(lease, title, steps(plan), surveyed.findings())
+                .withOthers(fateOfOtherNodes(lease, plan))
+                .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
+    }
+
+    /** The rows have no roles and no counts of volumes, so that a series can merge those of its nodes. */
+    static PlanView ofReboot(Lease lease, SurveyedShutdown surveyed, RebootPlan reboot) {
+        ShutdownPlan plan = surveyed.plan();
+        String node = plan.server();
+        NumberedRows table = new NumberedRows();
+        addRow(
+                table,
+                node,
+                "stop ",
+                plan.machines().stream().map(MachineToStop::name).toList());
+        addRow(
+                table,
+                node,
+                "flush its volumes of ",
+                plan.pools().stream().map(PoolToFlush::vpool).toList());
+        table.add("all", null, change, RebootPlan.CHECK);
+        table.nextNumber();
+        addRow(table, node, "start ", reboot.guestsToStart(plan));
+        table.add("all", null, StepKind.wait, "wait until the transaction logs are in sync");
+        return PlanView.of(lease, "reboot %s of %s".formatted(node, plan.cluster()), table.rows(), surveyed.findings())
+                .withOthers(fateOfOtherNodes(lease, plan))
+                .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
+    }
+
+    /** Names all objects, since the plan of a series has no table of guests. */
+    private static void addRow(NumberedRows table, String node, String verb, List<String> objects) {
+        if (!objects.isEmpty()) {
+            table.add(node, null, change, verb + Naming.all(objects));
+            table.nextNumber();
+        }
+    }
+
+    /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
+    private static String fateOfOtherNodes(Lease lease, ShutdownPlan plan) {
+        if (plan.ofOneServer()) {
+            return "All other nodes stay on";
+        }
+        return lease.setting("powerOffBackend").equals("true")
+                ? "The backend nodes are powered off too, last"
+                : "The backend nodes stay on";
+    }
+
+    private static List<PlanRow> steps(ShutdownPlan plan) {
+        Map<String, String> roles = roles(plan);
+        NumberedRows table = new NumberedRows();
+        Map<String, Integer> machines = new TreeMap<>();
+        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
+        machines.forEach((node, count) ->
+                table.add(node, roles.get(node), change, "stop " + Naming.counted(count, "virtual machine")));
+        table.nextNumber();
+        plan.pools().stream()
+                .filter(pool -> !pool.volumes().isEmpty())
+                .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
+                .forEach((node, pools) -> table.add(node, roles.get(node), change, flushText(pools)));
+        addPowerOff(table, plan.extras(), roles);
+        for (NodeToPowerOff master : plan.masters()) {
+            table.nextNumber();
+            table.add(master.node(), roles.get(master.node()), change, "power off after the nodes above are off");
+        }
+        addPowerOff(table, plan.backends(), roles);
+        return table.rows();
+    }
+
+    private static void addPowerOff(NumberedRows table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
+        String what = nodes.size() == 1 ? "power off" : "power off, together with the others of this number";
+        table.nextNumber();
+        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what));
+    }
+
+    private static Map<String, String> roles(ShutdownPlan plan) {
+        Map<String, String> roles = new HashMap<>();
+        plan.extras().forEach(node -> roles.put(node.node(), "extra"));
+        plan.masters().forEach(node -> roles.put(node.node(), "master"));
+        plan.backends().forEach(node -> roles.put(node.node(), "backend"));
+        return roles;
+    }
+
+    private static String flushText(List<PoolToFlush> pools) {
+        int all = pools.stream().mapToInt(pool -> pool.volumes().size()).sum();
+        String each = pools.stream()
+                .map(pool -> pool.vpool() + ": " + pool.volumes().size())
+                .collect(Collectors.joining(", "));
+        return "flush " + Naming.counted(all, "volume") + " (" + each + ")";
+    }
+
+    private static Guest guest(MachineToStop machine) {
+        return new Guest(machine.node(), machine.name(), machine.state(), machine.autostart() ? "yes" : "no");
+    }
+}

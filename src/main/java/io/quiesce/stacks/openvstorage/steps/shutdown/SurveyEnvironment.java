@@ -1,0 +1,86 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.VPool;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.machines.BatteryPlans;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for shutdown",
+        keywords = {"survey", "plan"},
+        text = "Checks every node of the cluster without changing anything, and makes the plan for "
+                + "shutting it down.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "masterCount", text = "how many masters the plan has"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyEnvironment implements PlanSurvey {
+
+    private final EnvironmentProbe look;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final ChangesInEffect changes;
+    private final BatteryPlans battery;
+
+    SurveyEnvironment(
+            EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes, BatteryPlans battery) {
+        this.look = look;
+        this.plans = plans;
+        this.hosts = hosts;
+        this.changes = changes;
+        this.battery = battery;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        battery.leaveOutAbsent(context);
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        Survey survey = look.survey(cluster, context);
+        changes.closeUndone(context, survey);
+        ShutdownPlan whole =
+                ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
+        Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
+        Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
+        leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
+        ShutdownPlan plan = whole.without(leftOut);
+        List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, cluster.nodeNames());
+        SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
+        ShownPlan shown = plans.keep(context.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
+        int masterCount = plan.masters().size();
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
+    }
+}

@@ -1,0 +1,95 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.shutdown.ServerFindings;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for one server",
+        keywords = {"survey", "plan"},
+        version = 2,
+        text = "The step checks every node of the cluster without changing anything. It counts the "
+                + "masters and makes the plan for one server. If the server has to stay online, the "
+                + "step says why.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "mayBeStopped", text = "true if nothing keeps the server online"),
+            @Described.Sets(
+                    name = "keptOnline",
+                    roles = VariableRole.END_REASON,
+                    text = "what keeps it online, or empty"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false,
+        doneWhen = "mayBeStopped")
+@Component
+final class SurveyServer implements PlanSurvey {
+
+    private final EnvironmentProbe look;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final ChangesInEffect changes;
+
+    SurveyServer(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
+        this.look = look;
+        this.plans = plans;
+        this.hosts = hosts;
+        this.changes = changes;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        Target server = new Target(cluster.name(), lease.setting("node"));
+        Survey survey = look.survey(cluster, context);
+        changes.closeUndone(context, survey);
+        QuorumVerdict quorum = MasterCount.without(server, survey);
+        boolean stopsMachines = lease.setting("vms").equals("stop");
+        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofServer, context, answering, List.of(server.node()));
+        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
+        ShownPlan shown = plans.keep(context.runId(), plan, this, ShutdownWording.view(lease, plan));
+        String obstacles = obstacles(findings, server);
+        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, server.node(), obstacles);
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
+                Map.of("planView", shown.view()));
+    }
+
+    private static String obstacles(List<Finding> findings, Target server) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .map(finding -> finding.subject().equals(server.node())
+                        ? finding.text()
+                        : finding.subject() + ": " + finding.text())
+                .collect(Collectors.joining(" "));
+    }
+}

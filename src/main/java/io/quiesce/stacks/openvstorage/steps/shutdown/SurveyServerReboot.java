@@ -1,0 +1,75 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
+import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for server reboot",
+        keywords = {"survey", "plan"},
+        text = "Checks every node without changing anything, and makes the plan for rebooting one. A finding "
+                + "blocks the plan if the cluster cannot spare that node.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyServerReboot implements PlanSurvey {
+
+    private final EnvironmentProbe probe;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final ChangesInEffect changes;
+
+    SurveyServerReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
+        this.probe = probe;
+        this.plans = plans;
+        this.hosts = hosts;
+        this.changes = changes;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Target node = new Target(context.cluster().name(), context.lease().setting("node"));
+        Survey survey = probe.survey(context.cluster(), context);
+        changes.closeUndone(context, survey);
+        List<String> stopped = changes.stoppedGuests(node.cluster()).stream()
+                .filter(guest -> guest.node().equals(node.node()))
+                .map(MachineToStart::name)
+                .toList();
+        RebootFindings rules = new RebootFindings(survey, node);
+        RebootPlan reboot = new RebootPlan(rules.stillOff(stopped));
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings =
+                hosts.addTo(rules.all(reboot, MasterCount.without(node, survey)), context, answering, List.of());
+
+        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, node), findings, survey)
+                .withReboot(reboot);
+        ShownPlan shown =
+                plans.keep(context.runId(), plan, this, ShutdownWording.ofReboot(context.lease(), plan, reboot));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+}

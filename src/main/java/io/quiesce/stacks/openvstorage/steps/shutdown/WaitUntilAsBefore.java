@@ -1,0 +1,100 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.facts.Naming;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.health.Diagnosis;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.volumes.Dtl;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** A lagging log does not fail the health check, so the guests need not wait for it. The next node must. */
+@Described(
+        name = "Wait until cluster is as before",
+        keywords = {"DTL", "transaction log", "reboot"},
+        text = "After a reboot, waits until the transaction log of every volume is in sync, but not beyond the "
+                + "run's drain limit.",
+        sets =
+                @Described.Sets(
+                        name = "asBefore",
+                        text = "true if the logs are in sync and the health check has passed"),
+        refusesOnly = true,
+        plan = true,
+        needs = {"sampleVirtualMachines", "sampleFlush or force:proceed", "startVirtualMachines"})
+@Component
+final class WaitUntilAsBefore implements Step {
+
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final int NAMED = 5;
+
+    private final EnvironmentProbe probe;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final ChangesInEffect changes;
+    private final ShutdownRecords records;
+    private final ApprovedPlan plans;
+
+    WaitUntilAsBefore(
+            EnvironmentProbe probe,
+            RecordPerRun<HealthRecord> healthRecords,
+            ChangesInEffect changes,
+            ShutdownRecords records,
+            ApprovedPlan plans) {
+        this.probe = probe;
+        this.healthRecords = healthRecords;
+        this.changes = changes;
+        this.records = records;
+        this.plans = plans;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        SurveyedShutdown before = context.approvedPlan(SurveyedShutdown.class);
+        if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
+            return Outcome.done(Map.of("asBefore", false));
+        }
+        VolumeSample now = probe.survey(context.cluster(), context).volumeSample();
+        List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
+        List<String> lost = Dtl.lost(now, hadLog(context, before));
+        boolean asBefore = behind.isEmpty() && lost.isEmpty();
+        if (!asBefore
+                && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+            return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+        }
+        changes.logsLost(context, before.plan().server(), lost);
+        changes.closeLogs(context, now);
+        if (!behind.isEmpty()) {
+            context.note(
+                    "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));
+        }
+        if (!lost.isEmpty()) {
+            context.note("The transaction log is gone for %s, so recent writes have only one copy."
+                    .formatted(Naming.firstFew(lost, NAMED)));
+        }
+        return Outcome.done(Map.of("asBefore", asBefore));
+    }
+
+    /** If an earlier run for this node was broken off, this run's plan may already have found a log gone. */
+    private Set<String> hadLog(StepContext context, SurveyedShutdown own) {
+        Set<String> volumes = new HashSet<>(own.withLog());
+        records.recentRuns(own.plan().cluster(), context.now()).stream()
+                .flatMap(run -> plans.latest(run, SurveyedShutdown.class).stream())
+                .filter(earlier -> earlier.plan().server().equals(own.plan().server()))
+                .forEach(earlier -> volumes.addAll(earlier.withLog()));
+        return volumes;
+    }
+}

@@ -1,0 +1,49 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.switching.PowerWait;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Wait until nodes are down",
+        version = 2,
+        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
+                + " can be read, its power must be off too. The step polls less and less often. It "
+                + "waits as long as the setting quiesce.drain.down-within says.",
+        parts = PowerOffSelection.class,
+        needs = "powerOffNodes")
+@Component
+final class WaitUntilDown implements Step {
+
+    private final ShutdownRecords records;
+    private final PowerWait power;
+    private final Decisions decisions;
+
+    WaitUntilDown(ShutdownRecords records, PowerWait power, Decisions decisions) {
+        this.records = records;
+        this.power = power;
+        this.decisions = decisions;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        List<Target> waitedFor =
+                PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context).stream()
+                        .map(node -> new Target(plan.cluster(), node.node()))
+                        .toList();
+        Consumer<Target> wentOff =
+                target -> records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
+        return power.untilOff(context, name(), waitedFor, wentOff).orElseGet(Outcome::done);
+    }
+}

@@ -1,0 +1,134 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.stacks.openvstorage.volumes.Dtl;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/** Keeps the open changes of Open vStorage: stopped guests, and transaction logs that went away with a node. */
+@Component
+public final class ChangesInEffect {
+
+    private static final String GUEST = "ovs-guest";
+    private static final String LOG = "ovs-transaction-log";
+
+    /** The detail of a guest that was asked to shut down, and that nobody has seen off yet. */
+    private static final String ASKED = "asked";
+
+    /** A guest that still runs this long after the request has ignored it, or was started again. */
+    private static final Duration SHUTS_DOWN_WITHIN = Duration.ofMinutes(2);
+
+    /** The framework's checkup restores a log within four hours. One that stays away much longer was turned off. */
+    private static final Duration RESTORED_WITHIN = Duration.ofDays(1);
+
+    private static final Remedy RESTART = new Remedy(SurveyedRestart.RESTART, null);
+
+    private final OpenChanges changes;
+
+    public ChangesInEffect(OpenChanges changes) {
+        this.changes = changes;
+    }
+
+    /** Call it before the request is sent. */
+    public void askingToStop(StepContext context, List<MachineToStop> guests) {
+        guests.forEach(guest -> changes.open(
+                context,
+                guest(guest.node(), guest.name(), "was asked to shut down").withDetail(ASKED)));
+    }
+
+    /** Notes which of the guests that were asked have gone off. From now on, they are back as soon as they run. */
+    public void seenOff(StepContext context, Predicate<MachineToStart> isOff) {
+        changes.of(context.lease().cluster()).stream()
+                .filter(change -> change.is(GUEST) && change.detail().equals(ASKED) && isOff.test(machine(change)))
+                .forEach(change -> changes.open(context, guest(change.node(), change.name(), "is stopped")));
+    }
+
+    private static OpenChange guest(String node, String name, String state) {
+        return OpenChange.of(node, GUEST, name, "the virtual machine %s %s".formatted(name, state))
+                .repairedBy(RESTART);
+    }
+
+    private static MachineToStart machine(OpenChange change) {
+        return new MachineToStart(change.node(), change.name());
+    }
+
+    /** Returns the guests that a run has stopped, and that no probe has seen running since. */
+    public List<MachineToStart> stoppedGuests(String cluster) {
+        return changes.of(cluster).stream()
+                .filter(change -> change.is(GUEST))
+                .map(ChangesInEffect::machine)
+                .sorted(Comparator.comparing(MachineToStart::node).thenComparing(MachineToStart::name))
+                .toList();
+    }
+
+    /** Closes the entries of the guests that are back, apart from those that may still be shutting down. */
+    public void closeGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
+        close(
+                context,
+                entry -> isBack(entry.change(), listings)
+                        && (!entry.change().detail().equals(ASKED) || isOlder(entry, SHUTS_DOWN_WITHIN, context)));
+    }
+
+    /** Like {@link #closeGuests}, after this run has started them. */
+    public void closeStartedGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
+        changes.closeIf(context, change -> isBack(change, listings));
+    }
+
+    private static boolean isBack(OpenChange change, Map<Target, Reading<MachineListing>> listings) {
+        return change.is(GUEST) && StoppedGuests.needsNoStart(machine(change), listings);
+    }
+
+    /** @param volumes the keys of the volumes that have lost their log while this node was away */
+    public void logsLost(StepContext context, String node, List<String> volumes) {
+        volumes.forEach(key -> changes.open(
+                context, OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
+    }
+
+    /** Closes the entries of the volumes that have a log again, and returns the keys of those that still have none. */
+    public List<String> closeLogs(StepContext context, VolumeSample now) {
+        Set<String> restored = Set.copyOf(Dtl.withLog(now));
+        close(
+                context,
+                entry -> entry.change().is(LOG)
+                        && (restored.contains(entry.change().name()) || isOlder(entry, RESTORED_WITHIN, context)));
+        return Dtl.lost(
+                now,
+                changes.of(context.lease().cluster()).stream()
+                        .filter(change -> change.is(LOG))
+                        .map(OpenChange::name)
+                        .toList());
+    }
+
+    /** Closes all that the pre-flight checks have seen undone. */
+    public void closeUndone(StepContext context, Survey survey) {
+        closeGuests(context, survey.machines());
+        closeLogs(context, survey.volumeSample());
+    }
+
+    private void close(StepContext context, Predicate<OpenChanges.Entry> isUndone) {
+        changes.entries(context.lease().cluster()).stream()
+                .filter(isUndone)
+                .map(OpenChanges.Entry::change)
+                .forEach(change -> changes.close(context, change.node(), change.kind(), change.name()));
+    }
+
+    private static boolean isOlder(OpenChanges.Entry entry, Duration age, StepContext context) {
+        return entry.since().plus(age).isBefore(context.now());
+    }
+}

@@ -1,0 +1,81 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.HistoryService;
+import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Looks up the last shutdown of a cluster, and whether a restart has already undone it. */
+@Component
+public final class LastShutdown {
+
+    /** The end events at which the restart runbook, or a copy of it, has brought the environment back. */
+    private static final List<String> BACK = List.of("End_EnvironmentIsBack", "End_EnvironmentIsBackWithOpenIssues");
+
+    private final ShutdownRecords records;
+    private final ObjectProvider<HistoryService> history;
+
+    LastShutdown(ShutdownRecords records, ObjectProvider<HistoryService> history) {
+        this.records = records;
+        this.history = history;
+    }
+
+    public Optional<PastShutdown> of(String cluster) {
+        Instant broughtBack =
+                lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
+        return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
+    }
+
+    private PastShutdown pastShutdown(DatedShutdownRecord dated) {
+        HistoricProcessInstance run = history.getObject()
+                .createHistoricProcessInstanceQuery()
+                .processInstanceId(dated.run())
+                .singleResult();
+        ShutdownRecord record = dated.record();
+        return new PastShutdown(
+                dated.run(),
+                run == null ? dated.at() : run.getStartTime().toInstant(),
+                Optional.ofNullable(run).map(LastShutdown::person).filter(login -> !login.isEmpty()),
+                record.roles(),
+                record.stoppedNodes(),
+                record.machines().stream()
+                        .map(machine -> new MachineToStart(machine.node(), machine.name()))
+                        .toList(),
+                record.known());
+    }
+
+    /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */
+    public Optional<String> undoneBy(String cluster, PastShutdown before) {
+        return lastRestart(cluster)
+                .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
+                .map(run -> "a restart of %s that ended at %s"
+                        .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
+    }
+
+    /** The last run that brought the environment back. */
+    Optional<HistoricProcessInstance> lastRestart(String cluster) {
+        return BACK.stream()
+                .flatMap(end -> runsThatEndedAt(end, cluster).stream())
+                .max(Comparator.comparing(HistoricProcessInstance::getEndTime));
+    }
+
+    private List<HistoricProcessInstance> runsThatEndedAt(String end, String cluster) {
+        return history.getObject()
+                .createHistoricProcessInstanceQuery()
+                .processInstanceBusinessKey(cluster)
+                .variableValueEquals("outcome", end)
+                .list();
+    }
+
+    private static String person(HistoricProcessInstance run) {
+        return run.getStartUserId() == null ? "" : run.getStartUserId();
+    }
+}

@@ -1,0 +1,170 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The state that a shutdown found, and its progress. The restart is planned from this record.
+ *
+ * @param machines the virtual machines that ran before the first was asked to stop, with their autostart flags
+ * @param roles the role that each running node reported; empty until just before the first power-off
+ * @param services the units that ran on each node
+ * @param known the problems that existed before the shutdown, see {@link io.quiesce.stacks.openvstorage.shutdown.Survey#problemKeys}
+ * @param flushed whether flush snapshots still need deleting. Set before the first is made. Cleared once all are
+ *     deleted, except those that people left out
+ * @param leftOut the objects that the run goes on without: volumes as {@code vpool/id}, nodes and vPools by name. Stored
+ *     are those that the plan leaves out; {@link ShutdownRecords} adds what people skipped
+ * @param stopped the nodes that went down, in the order in which they were seen down
+ */
+public record ShutdownRecord(
+        List<MachineToStop> machines,
+        Map<String, String> roles,
+        Map<String, List<String>> services,
+        List<String> known,
+        boolean flushed,
+        List<String> leftOut,
+        List<Stopped> stopped,
+        SecondFlush secondFlush) {
+
+    public static final ShutdownRecord EMPTY = new ShutdownRecord(
+            List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), SecondFlush.NOT_DUE);
+
+    /** A node that went down, and when that was seen. */
+    public record Stopped(String node, Instant at) {}
+
+    public ShutdownRecord {
+        machines = List.copyOf(machines);
+        roles = Map.copyOf(roles);
+        services = Map.copyOf(services);
+        known = List.copyOf(known);
+
+        leftOut = List.copyOf(leftOut);
+        stopped = List.copyOf(stopped);
+        // records stored by an earlier release lack this field
+        secondFlush = secondFlush == null ? SecondFlush.NOT_DUE : secondFlush;
+    }
+
+    /** Adds running machines. A machine that is already recorded keeps its first entry. */
+    public ShutdownRecord withMachines(List<MachineToStop> running) {
+        Map<String, MachineToStop> all = new TreeMap<>();
+        running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
+        machines.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
+        return new ShutdownRecord(
+                List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped, secondFlush);
+    }
+
+    /**
+     * Adds the nodes and machines that an earlier, abandoned shutdown had already stopped. Adds a machine only if its
+     * node has a recorded role and this run found no machine of that name running.
+     */
+    ShutdownRecord withStoppedBefore(ShutdownRecord earlier) {
+        ShutdownRecord all = withNodesOf(earlier);
+        return all.withMachines(all.notRunningElsewhere(earlier.machines).stream()
+                .filter(machine -> all.roles.containsKey(machine.node()))
+                .toList());
+    }
+
+    /**
+     * Drops an earlier machine if this record lists one of the same name on any node. A machine that has moved must not
+     * run twice.
+     */
+    private List<MachineToStop> notRunningElsewhere(List<MachineToStop> earlier) {
+        return earlier.stream()
+                .filter(machine -> machines.stream().noneMatch(ran -> ran.name().equals(machine.name())))
+                .toList();
+    }
+
+    /** Adds the nodes that the earlier run took down and this run did not see up, with the facts recorded then. */
+    private ShutdownRecord withNodesOf(ShutdownRecord earlier) {
+        List<Stopped> down = earlier.stopped.stream()
+                .filter(stop -> earlier.roles.containsKey(stop.node()) && !roles.containsKey(stop.node()))
+                .toList();
+        if (down.isEmpty()) {
+            return this;
+        }
+        Map<String, String> allRoles = new TreeMap<>(roles);
+        Map<String, List<String>> allServices = new TreeMap<>(services);
+        List<String> allKnown = new ArrayList<>(known);
+        for (Stopped stop : down) {
+            String node = stop.node();
+            allRoles.put(node, earlier.roles.getOrDefault(node, ""));
+            allServices.put(node, earlier.services.getOrDefault(node, List.of()));
+            allKnown.removeIf(key -> key.startsWith(node + "/"));
+            earlier.known.stream().filter(key -> key.startsWith(node + "/")).forEach(allKnown::add);
+        }
+        List<Stopped> order = new ArrayList<>(down);
+        order.addAll(stopped);
+        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, leftOut, order, secondFlush);
+    }
+
+    /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
+    ShutdownRecord withStoppedLater(ShutdownRecord later) {
+        List<Stopped> order = new ArrayList<>(stopped);
+        later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
+        return new ShutdownRecord(later.machines, roles, services, known, flushed, leftOut, order, secondFlush)
+                .withMachines(later.notRunningElsewhere(machines));
+    }
+
+    public ShutdownRecord withCluster(
+            Map<String, String> newRoles, Map<String, List<String>> newServices, List<String> newKnown) {
+        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, leftOut, stopped, secondFlush);
+    }
+
+    public ShutdownRecord withFlushed(boolean now) {
+        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped, secondFlush);
+    }
+
+    public ShutdownRecord withSecondFlush(SecondFlush now) {
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, now);
+    }
+
+    public ShutdownRecord withLeftOut(List<String> objects) {
+        Set<String> all = new LinkedHashSet<>(leftOut);
+        all.addAll(objects);
+        return new ShutdownRecord(machines, roles, services, known, flushed, List.copyOf(all), stopped, secondFlush);
+    }
+
+    public ShutdownRecord withStopped(String node, Instant at) {
+        if (isStopped(node)) {
+            return this;
+        }
+        List<Stopped> all = new ArrayList<>(stopped);
+        all.add(new Stopped(node, at));
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all, secondFlush);
+    }
+
+    /** Whether every node that was up is stopped or left out, apart from backend nodes. */
+    @JsonIgnore
+    public boolean isWhole() {
+        return !roles.isEmpty()
+                && roles.entrySet().stream()
+                        .filter(node -> !node.getValue().equals(OpenVStorage.BACKEND.word()))
+                        .allMatch(node -> isStopped(node.getKey()) || leftOut.contains(node.getKey()));
+    }
+
+    /** Whether a single server was stopped. Such a run records no roles, because the environment keeps running. */
+    boolean isOfOneServer() {
+        return roles.isEmpty() && !stopped.isEmpty();
+    }
+
+    /** Whether virtual machines were stopped, or about to be, and the run ended before any node went off. */
+    boolean isBrokenOffEarly() {
+        return roles.isEmpty() && stopped.isEmpty() && !machines.isEmpty();
+    }
+
+    public boolean isStopped(String node) {
+        return stoppedNodes().contains(node);
+    }
+
+    public List<String> stoppedNodes() {
+        return stopped.stream().map(Stopped::node).toList();
+    }
+}

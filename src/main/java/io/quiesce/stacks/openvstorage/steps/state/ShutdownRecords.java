@@ -1,0 +1,185 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Stores each run's {@link ShutdownRecord}, and works out which stops the next restart undoes. */
+@Component
+public final class ShutdownRecords {
+
+    /** How many records are read. A cluster has few shutdowns, and rejected ones record no roles. */
+    private static final int MAX_READ = 50;
+
+    /** A machine or node that has been off for longer than this may be off on purpose. */
+    private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
+
+    /** What people skip at the steps with these bean names is left out of the flush and of the power-off. */
+    private static final Set<String> LEAVING_OUT =
+            Set.of("beginFlush", "sampleFlush", "deleteSnapshots", "powerOffNodes", "waitUntilDown");
+
+    private final RunMemos memos;
+    private final Decisions decisions;
+    private final RecordPerRun<ShutdownRecord> records;
+
+    /** The record of a run, and when it was begun. */
+    record DatedShutdownRecord(String run, Instant at, ShutdownRecord record) {
+
+        /** Adds the stops of a later run that left the environment on. Keeps the id of the run that got further. */
+        DatedShutdownRecord with(DatedShutdownRecord later) {
+            boolean gotFurther =
+                    !record.roles().isEmpty() || (later.record.isBrokenOffEarly() && !record.isBrokenOffEarly());
+            DatedShutdownRecord further = gotFurther ? this : later;
+            return new DatedShutdownRecord(further.run, further.at, record.withStoppedLater(later.record));
+        }
+    }
+
+    ShutdownRecords(RunMemos memos, Decisions decisions, Leases leases) {
+        this.memos = memos;
+        this.decisions = decisions;
+        this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
+    }
+
+    public ShutdownRecord of(String runId) {
+        return withSkips(runId, records.of(runId));
+    }
+
+    private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
+        return stored.withLeftOut(List.copyOf(decisions.skipped(runId, LEAVING_OUT)));
+    }
+
+    public void change(String runId, UnaryOperator<ShutdownRecord> change) {
+        records.change(runId, change);
+    }
+
+    /** Drops the record of a run whose guests run again, so that no restart undoes it and it hides no older one. */
+    public void guestsAreBack(String runId) {
+        ShutdownRecord record = records.of(runId);
+        if (!record.flushed() && record.stopped().isEmpty()) {
+            memos.forget(MemoKind.SHUTDOWN, runId);
+        }
+    }
+
+    /**
+     * Returns the record that the next restart undoes: the stops since the last shutdown, or else that shutdown.
+     *
+     * @param broughtBack when the last restart ended
+     */
+    Optional<DatedShutdownRecord> toUndo(String cluster, Instant broughtBack) {
+        List<DatedShutdownRecord> latestFirst = latest(cluster);
+        return stoppedSince(latestFirst, broughtBack).or(() -> lastShutdown(latestFirst, broughtBack));
+    }
+
+    /** Returns the names of the virtual machines that recent runs found running. */
+    public Set<String> machineNames(String cluster) {
+        return latest(cluster).stream()
+                .flatMap(dated -> dated.record().machines().stream())
+                .map(MachineToStop::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the runs of the last day that took something out of service and did not put it back themselves. */
+    public List<String> recentRuns(String cluster, Instant now) {
+        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+                .filter(row -> row.madeAt().isAfter(now.minus(BROKEN_OFF_WITHIN)))
+                .map(row -> row.runId())
+                .toList();
+    }
+
+    List<String> clusters() {
+        return memos.clusters(MemoKind.SHUTDOWN);
+    }
+
+    /** Returns the runs whose records determine the result of {@link #toUndo}. */
+    Set<String> runsNeededByRestart(String cluster) {
+        return runsNeededByRestart(latest(cluster));
+    }
+
+    private List<DatedShutdownRecord> latest(String cluster) {
+        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+                .map(row -> new DatedShutdownRecord(
+                        row.runId(), row.madeAt(), withSkips(row.runId(), records.read(row.body()))))
+                .toList();
+    }
+
+    static Set<String> runsNeededByRestart(List<DatedShutdownRecord> latestFirst) {
+        Set<String> runs = new HashSet<>();
+        latestFirst.stream()
+                .takeWhile(dated -> dated.record().roles().isEmpty())
+                .filter(dated ->
+                        dated.record().isOfOneServer() || dated.record().isBrokenOffEarly())
+                .forEach(dated -> runs.add(dated.run()));
+        Optional<DatedShutdownRecord> last = lastShutdown(latestFirst, Instant.EPOCH);
+        for (DatedShutdownRecord dated : latestFirst) {
+            if (last.isPresent() && !dated.at().isAfter(last.get().at()) && !isLongBefore(dated, last.get())) {
+                runs.add(dated.run());
+            }
+        }
+        return runs;
+    }
+
+    /** Whether the record is too old to belong to the last shutdown. */
+    private static boolean isLongBefore(DatedShutdownRecord dated, DatedShutdownRecord last) {
+        return dated.at().isBefore(last.at().minus(BROKEN_OFF_WITHIN));
+    }
+
+    /**
+     * Merges the stops since the last shutdown or restart. These are single servers, and the virtual machines of runs
+     * that were abandoned before any power-off. Includes the last shutdown if it was abandoned shortly before.
+     */
+    static Optional<DatedShutdownRecord> stoppedSince(List<DatedShutdownRecord> latestFirst, Instant broughtBack) {
+        DatedShutdownRecord merged = null;
+        for (DatedShutdownRecord dated : latestFirst) {
+            ShutdownRecord record = dated.record();
+            if (!dated.at().isAfter(broughtBack)) {
+                break;
+            }
+            boolean isShortBefore = merged == null || !isLongBefore(dated, merged);
+            if (!record.roles().isEmpty()) {
+                if (merged != null && isShortBefore && !record.isWhole()) {
+                    merged =
+                            lastShutdown(latestFirst, broughtBack).orElse(dated).with(merged);
+                }
+                break;
+            }
+            if (record.isOfOneServer() || (record.isBrokenOffEarly() && isShortBefore)) {
+                merged = merged == null ? dated : dated.with(merged);
+            }
+        }
+        return Optional.ofNullable(merged);
+    }
+
+    /**
+     * Returns the last run that got as far as powering off the environment. Adds the machines and nodes that abandoned
+     * runs had stopped shortly before.
+     */
+    static Optional<DatedShutdownRecord> lastShutdown(List<DatedShutdownRecord> latestFirst, Instant broughtBack) {
+        DatedShutdownRecord last = null;
+        for (DatedShutdownRecord dated : latestFirst) {
+            ShutdownRecord record = dated.record();
+            if (last == null) {
+                last = record.roles().isEmpty() ? null : dated;
+            } else if (record.isWhole()
+                    || isLongBefore(dated, last)
+                    || (last.at().isAfter(broughtBack) && !dated.at().isAfter(broughtBack))) {
+                break;
+            } else if (!record.isOfOneServer()) {
+                last = new DatedShutdownRecord(
+                        last.run(), last.at(), last.record().withStoppedBefore(record));
+            }
+        }
+        return Optional.ofNullable(last);
+    }
+}

@@ -1,0 +1,29 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import java.util.List;
+import java.util.Set;
+
+/** The result of the survey before a restart: the plan, and the findings to read before approving it. */
+public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
+
+    public static final String RESTART = "open-vstorage-restart";
+
+    public SurveyedRestart {
+        findings = List.copyOf(findings);
+    }
+
+    /** Returns the keys of the problems from before a shutdown or a reboot, which are left alone. */
+    public static Set<String> oldProblems(StepContext context) {
+        if (!Originals.isOf(context.lease().runbook(), RESTART)) {
+            return Set.copyOf(SurveyedShutdown.ofReboot(context)
+                    .map(SurveyedShutdown::known)
+                    .orElse(List.of()));
+        }
+        return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
+    }
+}

@@ -1,0 +1,37 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Ask virtual machines to stop",
+        text = "Asks each guest that runs on the nodes of the approved plan to shut down, as if its "
+                + "power button were pressed. It only asks: the polling afterwards shows whether they "
+                + "do.",
+        destructive = true,
+        plan = true,
+        needs = "recordRunningVirtualMachines",
+        undoes = "sampleFlush")
+@Component
+final class AskVirtualMachinesToStop implements Step {
+
+    private final GuestsOfPlan guests;
+
+    AskVirtualMachinesToStop(GuestsOfPlan guests) {
+        this.guests = guests;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        return guests.stop(
+                context,
+                guests.read(context),
+                VirtualMachines::askToStop,
+                name(),
+                "The virtual machines of these nodes are not asked to stop.");
+    }
+}

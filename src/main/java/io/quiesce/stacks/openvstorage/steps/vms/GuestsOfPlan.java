@@ -1,0 +1,108 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STOPPED;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.MayStop;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Lists and stops the virtual machines on the nodes of the approved plan, except on nodes that people skipped. */
+@Component
+public final class GuestsOfPlan {
+
+    /** The name under which the counts of running machines are stored. */
+    public static final String DRAIN = "virtual-machines";
+
+    /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
+    public static final Set<String> STEPS = Set.of(
+            Step.beanOf(RecordRunningVirtualMachines.class),
+            Step.beanOf(AskVirtualMachinesToStop.class),
+            Step.beanOf(SampleVirtualMachines.class),
+            Step.beanOf(DestroyVirtualMachines.class));
+
+    private final Decisions decisions;
+    private final MayStop mayStop;
+    private final ChangesInEffect changes;
+
+    GuestsOfPlan(Decisions decisions, MayStop mayStop, ChangesInEffect changes) {
+        this.mayStop = mayStop;
+        this.decisions = decisions;
+        this.changes = changes;
+    }
+
+    interface StopRequest {
+        Reading<?> send(VirtualMachines libvirt, Target target, String machine);
+    }
+
+    RunningGuests read(StepContext context) {
+        return read(context.approvedPlan(SurveyedShutdown.class).plan(), context);
+    }
+
+    RunningGuests read(ShutdownPlan plan, StepContext context) {
+        return RunningGuests.read(plan, decisions.skipped(context.runId(), STEPS)::contains, context);
+    }
+
+    /** Asks the guests to shut down that run again after the drain. */
+    public Outcome stopAgain(StepContext context, RunningGuests machines, String step) {
+        return stop(context, machines, VirtualMachines::askToStop, step, "These nodes stay on.");
+    }
+
+    /** Notes which of the guests that were asked to stop are off now. */
+    public void noteStopped(StepContext context, ShutdownPlan plan, RunningGuests machines) {
+        Set<String> skipped = decisions.skipped(context.runId(), STEPS);
+        List<Target> read = RunningGuests.nodes(plan, skipped::contains);
+        changes.seenOff(
+                context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
+    }
+
+    /** Sends the request to each of these running machines, unless they are on a single server that is needed. */
+    Outcome stop(StepContext context, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
+        if (context.approvedPlan(SurveyedShutdown.class).plan().ofOneServer()) {
+            Optional<Outcome> refusal =
+                    mayStop.ask(context, step, machines.running().keySet());
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
+        changes.askingToStop(context, machines.asPlanned());
+        Map<Target, String> problems = new TreeMap<>(machines.notRead());
+        if (!machines.running().isEmpty()) {
+            VirtualMachines libvirt = new VirtualMachines(context.runner());
+            context.fanOut()
+                    .over(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
+                    .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
+        }
+        return problems.isEmpty()
+                ? Outcome.done()
+                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STOPPED, step, problems, whatSkipMeans)
+                        .withSilent(machines.silentNodes()));
+    }
+
+    /** Returns the last problem. Only a missing answer is one: the samples reveal a refused or ignored request. */
+    private static Optional<String> stopOn(
+            Target target, RunningGuests machines, VirtualMachines libvirt, StopRequest request) {
+        Optional<String> problem = Optional.empty();
+        for (VirtualMachine machine : machines.running().getOrDefault(target, List.of())) {
+            if (request.send(libvirt, target, machine.name()) instanceof Reading.NotRead<?> failed) {
+                problem = Optional.of(machine.name() + ": " + failed.why());
+            }
+        }
+        return problem;
+    }
+}

@@ -1,0 +1,60 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_RUNNING;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.support.Failures;
+import java.time.Duration;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** A short wait is enough: a guest that cannot reach its disk, or whose process dies, fails in its first seconds. */
+@Described(
+        name = "Wait for virtual machines",
+        text = "Checks some seconds later whether each virtual machine of the approved plan still " + "runs.",
+        needs = "startVirtualMachines")
+@Component
+final class WaitForVirtualMachines implements Step {
+
+    private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
+
+    private final ShutdownRecords records;
+    private final ChangesInEffect changes;
+
+    WaitForVirtualMachines(ShutdownRecords records, ChangesInEffect changes) {
+        this.records = records;
+        this.changes = changes;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        GuestsToRestart machines = GuestsToRestart.of(context, records);
+        if (machines.isEmpty()) {
+            return allRun(context);
+        }
+        if (context.round() == 0) {
+            return Outcome.again(FIRST_SECONDS);
+        }
+        Map<Target, Reading<MachineListing>> listings =
+                machines.listings(new VirtualMachines(context.runner()), context.fanOut());
+        changes.closeStartedGuests(context, listings);
+        Map<Target, String> problems = machines.notRunning(listings, context.fanOut());
+        return problems.isEmpty()
+                ? allRun(context)
+                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
+    }
+
+    private Outcome allRun(StepContext context) {
+        records.guestsAreBack(context.runId());
+        return Outcome.done();
+    }
+}

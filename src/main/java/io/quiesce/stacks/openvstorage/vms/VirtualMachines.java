@@ -1,0 +1,272 @@
+package io.quiesce.stacks.openvstorage.vms;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Label;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Reading.Read;
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.command.Unreadable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Lists, shuts down, destroys and starts the virtual machines of a node.
+ *
+ * <p>Always connects to {@code qemu:///system}; otherwise an unprivileged user gets an empty list and no error. libvirt
+ * first tries a name as the numeric id of a running domain. A machine whose name equals another machine's id is
+ * therefore addressed by its UUID.
+ */
+@Sends(value = "virsh list, dominfo, shutdown, destroy, start", source = "libvirt 9.0, virsh(1)", seen = "9.0")
+public final class VirtualMachines {
+
+    private static final Duration LIST_DEADLINE = Duration.ofMinutes(3);
+    private static final Duration ACT_DEADLINE = Duration.ofMinutes(2);
+    private static final String WHAT = "the list of virtual machines";
+
+    /** {@code look} sets {@code one} and {@code rc} to dominfo's output and exit code, {@code id} to name or UUID. */
+    private static final String VIRSH =
+            """
+            v() { timeout -s KILL 30 virsh -c qemu:///system "$@"; }
+            info() {
+              id=$1; one=$(v dominfo "$1" 2>&1 </dev/null); rc=$?
+              named=$(printf '%s\\n' "$one" | awk 'sub(/^Name: */, "")')
+            }
+            look() {
+              info "$1"
+              if [ "$rc" = 0 ] && [ "$named" != "$1" ]; then
+                for uuid in $(v list --all --uuid </dev/null); do
+                  info "$uuid"
+                  [ "$named" != "$1" ] || return 0
+                done
+                info "$1"
+              fi
+            }
+            """;
+
+    /** Finds NFS clients (kernel or Ganesha) by open connections to port 2049. {@code tcp6} exists only with IPv6. */
+    private static final String LIST =
+            """
+            section nfs awk '$4 == "01" && $2 ~ /:0801$/ {print $3}' /proc/net/tcp*
+            section list v list --all --name
+            if [ "$rc" = 0 ]; then
+              printf '%s\\n' "$out" | while IFS= read -r domain; do
+                [ -n "$domain" ] || continue
+                look "$domain"
+                printf '@domain %s\\n' "$rc"
+                printf '%s\\n' "$domain" "$one" | bars
+              done
+            fi
+            """;
+
+    /** Reads the machine's state before an act. If the lookup fails, prints a keyword and a reason and exits with 0. */
+    private static final String LOOK_FIRST =
+            """
+            look "$domain"
+            if [ "$rc" != 0 ]; then printf 'unknown %s\\n' "$one"; exit 0; fi
+            state=$(printf '%s\\n' "$one" | awk 'sub(/^State: */, "")')
+            if [ "$named" != "$domain" ]; then printf 'other %s\\n' "$named"; exit 0; fi
+            """;
+
+    private static final String UNLESS_OFF = "if [ \"$state\" = 'shut off' ]; then printf 'off\\n'; exit 0; fi\n";
+
+    private static final String ASK =
+            """
+            if [ "$state" = 'in shutdown' ]; then printf 'asked\\n'; exit 0; fi
+            if [ "$state" = paused ] || [ "$state" = pmsuspended ]; then printf 'asleep %s\\n' "$state"; exit 0; fi
+            if said=$(v shutdown "$id" 2>&1); then printf 'asked\\n'; else printf 'refused %s\\n' "$said"; fi
+            """;
+
+    private static final String DESTROY =
+            """
+            if said=$(v destroy "$id" 2>&1); then printf 'destroyed\\n'; else printf 'refused %s\\n' "$said"; fi
+            """;
+
+    private final CommandRunner runner;
+
+    public VirtualMachines(CommandRunner runner) {
+        this.runner = runner;
+    }
+
+    /** The outcome of a request to shut down or destroy one machine. */
+    public enum MachineStopOutcome {
+        /** The guest was asked to shut down. Only a later probe shows whether it does. */
+        ASKED,
+        /** It was off already; nothing was done. */
+        ALREADY_OFF,
+        /** It is not there any more; nothing was done. */
+        GONE,
+        /** The machine is paused or suspended and cannot react to the request, so a person decides. */
+        ASLEEP,
+        /** libvirt said no; the answer is in {@link MachineStopReply#said()}. */
+        REFUSED,
+        /** Its power was cut. */
+        DESTROYED
+    }
+
+    /** The outcome of a request, with libvirt's message. */
+    public record MachineStopReply(MachineStopOutcome outcome, String said) {}
+
+    /** Lists all machines of a node, on or off. If libvirt does not answer, the result is not read, never empty. */
+    public Reading<MachineListing> list(Target target) {
+        String script = Sections.PRELUDE + VIRSH + LIST + Sections.END;
+        return Reading.of(
+                runner.run(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::parseListing);
+    }
+
+    /** Asks a machine to shut down, unless it is off; an act. */
+    public Reading<MachineStopReply> askToStop(Target target, String name) {
+        return stop(target, Label.of("vm-shutdown", name), name, ASK, "Shut down the virtual machine " + name);
+    }
+
+    /** Cuts a machine's power, unless it is off; an act, and a person's decision. */
+    public Reading<MachineStopReply> destroy(Target target, String name) {
+        return stop(target, Label.of("vm-destroy", name), name, DESTROY, "Power off the virtual machine " + name);
+    }
+
+    /**
+     * Starts a machine that is off, restoring any saved memory, and checks that it runs; an act. The runner forgets a
+     * failed attempt, so that the same piece of work can try again.
+     */
+    public Reading<MachineStart> start(Target target, String name) {
+        String id = Label.of("vm-start", name);
+        CommandResult result = runner.run(
+                target,
+                Command.act(id, script(name, MachineStartScript.SCRIPT), MachineStartScript.DEADLINE)
+                        .describedAs("Start the virtual machine " + name));
+        Reading<MachineStart> reading = Reading.of(result, MachineStartScript::read);
+        boolean runs =
+                reading.asOptional().filter(start -> start.obstacle().isEmpty()).isPresent();
+        if (result instanceof Exited && !runs) {
+            runner.forget(target, id);
+        }
+        return reading;
+    }
+
+    private Reading<MachineStopReply> stop(Target target, String id, String name, String verb, String purpose) {
+        CommandResult result = runner.run(
+                target,
+                Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE).describedAs(purpose));
+        Reading<MachineStopReply> reading = Reading.of(result, VirtualMachines::answer);
+        if (result instanceof Exited && reading instanceof NotRead) {
+            // libvirt did not answer: the next attempt shall ask it again
+            runner.forget(target, id);
+        }
+        return reading;
+    }
+
+    private static String script(String name, String verb) {
+        if (name.isBlank() || name.contains("\n")) {
+            throw new IllegalArgumentException("a virtual machine is called '" + name + "', expected one line of text");
+        }
+        return VIRSH + "domain=" + CommandLine.quote(name) + "\n" + LOOK_FIRST + verb;
+    }
+
+    static Reading<MachineStopReply> answer(Exited exited) {
+        KeywordReply reply = KeywordReply.of(exited);
+        String rest = reply.details();
+        return switch (reply.keyword()) {
+            case "asked" -> new Read<>(new MachineStopReply(MachineStopOutcome.ASKED, rest));
+            case "off" -> new Read<>(new MachineStopReply(MachineStopOutcome.ALREADY_OFF, rest));
+            case "asleep" -> new Read<>(new MachineStopReply(MachineStopOutcome.ASLEEP, rest));
+            case "destroyed" -> new Read<>(new MachineStopReply(MachineStopOutcome.DESTROYED, rest));
+            case "refused" -> new Read<>(new MachineStopReply(MachineStopOutcome.REFUSED, rest));
+            case "other" -> new Read<>(new MachineStopReply(MachineStopOutcome.REFUSED, nameClash(rest)));
+            case "unknown" ->
+                isGone(rest)
+                        ? new Read<>(new MachineStopReply(MachineStopOutcome.GONE, rest))
+                        : new NotRead<>("libvirt did not answer: " + rest, exited);
+            default -> withoutKeyword("a request to a virtual machine", exited);
+        };
+    }
+
+    /** A script that has failed before its answer, as on a broken disk, is for a person to decide on. */
+    static <T> Reading<T> withoutKeyword(String what, Exited exited) {
+        if (exited.ok()) {
+            throw new Unreadable(what, Reading.endingText(exited), "one known word");
+        }
+        return new NotRead<>("the command failed, " + Reading.endingText(exited), exited);
+    }
+
+    static boolean isGone(String said) {
+        return said.contains("failed to get domain");
+    }
+
+    static String nameClash(String other) {
+        return "libvirt takes this name for the domain '" + other + "'";
+    }
+
+    static Reading<MachineListing> parseListing(Exited exited) {
+        Sections sections = Sections.read(WHAT, exited);
+        Section list = sections.get(WHAT, "list");
+        Reading<Set<String>> nfs = nfsClients(sections.get(WHAT, "nfs"), exited);
+        if (list.notInstalled()) {
+            return new Read<>(new MachineListing(false, List.of(), nfs));
+        }
+        if (!list.ok()) {
+            String said = list.killed() ? "no answer in 30 s" : list.text();
+            return new NotRead<>("libvirt did not answer: " + said, exited);
+        }
+        List<VirtualMachine> machines = new ArrayList<>();
+        for (Section domain : sections.every("domain")) {
+            if (domain.ok()) {
+                machines.add(parseMachine(domain));
+            } else if (!isGone(domain.text())) {
+                throw new Unreadable("virsh dominfo", domain.text(), "the facts of a domain");
+            }
+        }
+        return new Read<>(new MachineListing(true, machines, nfs));
+    }
+
+    private static Reading<Set<String>> nfsClients(Section nfs, Exited exited) {
+        return nfs.ok()
+                ? new Read<>(nfs.lines().stream().map(KernelAddress::of).collect(Collectors.toSet()))
+                : new NotRead<>(nfs.text(), exited);
+    }
+
+    private static VirtualMachine parseMachine(Section domain) {
+        String name = domain.lines().get(0);
+        Map<String, String> facts = new HashMap<>();
+        for (String line : domain.lines().subList(1, domain.lines().size())) {
+            String[] keyAndValue = line.split(":", 2);
+            if (keyAndValue.length == 2) {
+                facts.putIfAbsent(keyAndValue[0], keyAndValue[1].strip());
+            }
+        }
+        if (!name.strip().equals(facts.get("Name"))) {
+            throw new Unreadable("virsh dominfo '" + name + "'", domain.text(), "the facts of the domain of that name");
+        }
+        return new VirtualMachine(
+                name,
+                Optional.ofNullable(facts.get("UUID")).filter(uuid -> !uuid.isEmpty()),
+                DomainState.of(facts.getOrDefault("State", "")),
+                autostart(facts.getOrDefault("Autostart", "")),
+                facts.getOrDefault("Managed save", "no").equals("yes"));
+    }
+
+    private static boolean autostart(String word) {
+        return switch (word) {
+            case "enable" -> true;
+            case "disable" -> false;
+            default -> throw new Unreadable("the autostart flag of a domain", word, "'enable' or 'disable'");
+        };
+    }
+
+    public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {
+        return machines.stream().filter(machine -> !machine.stopped()).toList();
+    }
+}

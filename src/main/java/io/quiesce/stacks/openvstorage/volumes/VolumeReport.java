@@ -1,0 +1,35 @@
+package io.quiesce.stacks.openvstorage.volumes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One node's report on its vPools.
+ *
+ * @param listed the vPools that the node could list; {@code volumes} includes the volumes that other nodes own
+ * @param clients the network clients of this node's volumes
+ * @param tooOld the vPools whose volumedriver is too old to list its clients
+ * @param disks the display name of each volume by {@link Volume#key()}, such as {@code db01-root.raw of db01}
+ */
+public record VolumeReport(
+        Set<String> listed,
+        List<Volume> volumes,
+        List<PoolFault> faults,
+        List<EdgeClient> clients,
+        Set<String> tooOld,
+        Map<String, String> disks,
+        VolumeDependencies dependencies) {
+    public VolumeReport {
+        listed = Set.copyOf(listed);
+        volumes = List.copyOf(volumes);
+        faults = List.copyOf(faults);
+        clients = List.copyOf(clients);
+        tooOld = Set.copyOf(tooOld);
+        disks = Map.copyOf(disks);
+    }
+
+    public VolumeReport(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
+        this(listed, volumes, faults, List.of(), Set.of(), Map.of(), VolumeDependencies.NONE);
+    }
+}

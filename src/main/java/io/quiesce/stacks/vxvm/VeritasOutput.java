@@ -1,0 +1,77 @@
+package io.quiesce.stacks.vxvm;
+
+import io.quiesce.core.command.Unreadable;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The output lines of a program. Creates parse errors that name the program.
+ *
+ * @param program the command line to show in errors, such as {@code vxdg list}
+ */
+public record VeritasOutput(String program, List<String> lines) {
+
+    public VeritasOutput {
+        lines = List.copyOf(lines);
+    }
+
+    /**
+     * Wraps the output of a program that prints only ASCII under {@code LC_ALL=C}. Other characters mean corruption.
+     *
+     * @throws Unreadable if a character is neither printable ASCII nor a tab
+     */
+    public static VeritasOutput ascii(String program, List<String> lines) {
+        VeritasOutput printed = new VeritasOutput(program, lines);
+        for (String line : lines) {
+            if (!line.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
+                throw printed.refuse(line, "printable ASCII");
+            }
+        }
+        return printed;
+    }
+
+    /** The lines that are not blank. */
+    public List<String> filledLines() {
+        return lines.stream().filter(line -> !line.isBlank()).toList();
+    }
+
+    /** Returns the filled lines after the first, which must be the header. */
+    public List<String> linesBelow(Pattern header, String expected) {
+        List<String> filled = filledLines();
+        if (filled.isEmpty() || !header.matcher(filled.get(0)).matches()) {
+            throw lacks(expected);
+        }
+        return filled.subList(1, filled.size());
+    }
+
+    public List<String> linesBelow(String title) {
+        return linesBelow(Pattern.compile("\\s*" + Pattern.quote(title) + "\\s*"), "'" + title + "' first");
+    }
+
+    /** Returns the only filled line, stripped. */
+    public String onlyLine(Pattern form, String expected) {
+        List<String> filled = filledLines();
+        if (filled.size() != 1 || !form.matcher(filled.get(0).strip()).matches()) {
+            throw lacks(expected);
+        }
+        return filled.get(0).strip();
+    }
+
+    public Matcher match(Pattern form, String line, String expected) {
+        Matcher matcher = form.matcher(line);
+        if (!matcher.matches()) {
+            throw refuse(line, expected);
+        }
+        return matcher;
+    }
+
+    public Unreadable refuse(String line, String expected) {
+        return new Unreadable(program, line, expected);
+    }
+
+    /** Returns the error for a missing part. The error refers to the whole output instead of one line. */
+    public Unreadable lacks(String expected) {
+        return new Unreadable(program, String.join("\n", lines), expected);
+    }
+}

@@ -1,0 +1,43 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.stacks.vxvm.VeritasPath;
+import java.time.Duration;
+
+/**
+ * Stops the programs that keep GAB ports open on a node that has left. Each command is started once, and the caller
+ * checks the result with {@code MemberProbe}. Fencing, GAB and LLT are left to the node's own shutdown.
+ */
+@Sends(value = "hastop -local -noautodisable", source = "Veritas Cluster Server 5.0, hastop(1M)")
+@Sends(value = "fsclustadm cfsdeinit", source = "Veritas InfoScale 7, fsclustadm(1M)")
+public record GabClients(CommandRunner runner) {
+
+    /** Without the option, groups that may run on this node could not fail over between the others meanwhile. */
+    public static final String STOP_VCS = "hastop -local -noautodisable";
+
+    public static final String STOP_CFS = "fsclustadm cfsdeinit";
+
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    /** Closes port h. Every service group must be offline on the node, or VCS stops it without a failover. */
+    public Reading<ActReceipt> stopVcs(Target on) {
+        return ActReceipt.by(
+                runner,
+                on,
+                Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE).describedAs("Stop VCS"));
+    }
+
+    /** Closes port f. */
+    public Reading<ActReceipt> stopCfs(Target on) {
+        return ActReceipt.by(
+                runner,
+                on,
+                Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE)
+                        .describedAs("Stop the cluster file system"));
+    }
+}

@@ -1,0 +1,85 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.DiskGroup;
+import io.quiesce.stacks.vxvm.volumes.Layout;
+import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
+import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * One node's view of itself and the cluster. {@code MemberProbe} reads it with one command.
+ *
+ * @param node the node's name in the inventory
+ * @param host the node's host name, as CVM and VCS know it
+ * @param fencing whether a node is being fenced out, or fencing is otherwise unsettled
+ * @param protocol the cluster protocol version; empty if not reported
+ * @param volumes the volumes of all shared disk groups, as this node sees them
+ * @param layout the mirrors of these volumes, and the disks that this node reaches by itself
+ * @param tasks the tasks that run on this node
+ * @param recoveryBlocks the blocks read and written for resynchronisation, by volume ({@code group/name}); empty if not
+ *     reported. They come from {@code vxstat -f b}, the second source of progress.
+ * @param vcs empty if VCS is not installed or does not answer, see {@link #actor}
+ * @param cfs where CVM runs according to {@code cfscluster}; empty if VCS does not answer or the program is not
+ *     installed, which proves nothing about CVM
+ */
+public record Member(
+        String node,
+        String host,
+        Membership membership,
+        IdMap ids,
+        ClusterMode mode,
+        boolean fencing,
+        OptionalInt protocol,
+        List<DiskGroup> groups,
+        List<SharedVolume> volumes,
+        Layout layout,
+        List<RecoveryTask> tasks,
+        Map<String, Long> recoveryBlocks,
+        GabPorts ports,
+        Actor actor,
+        Optional<Vcs> vcs,
+        Optional<CfsStatus> cfs) {
+
+    public Member {
+        groups = List.copyOf(groups);
+        volumes = List.copyOf(volumes);
+        tasks = List.copyOf(tasks);
+        recoveryBlocks = Map.copyOf(recoveryBlocks);
+    }
+
+    /** Whether nodestate reports a member and vxdctl the master role. A disabled vxconfigd reports no role. */
+    public boolean isMaster() {
+        return membership.isMember() && mode.role() == CvmRole.MASTER;
+    }
+
+    public Optional<ServiceGroup> cvmGroup() {
+        return vcs.flatMap(Vcs::cvm);
+    }
+
+    /** Returns the mirrors as these members see them, and the disks that they reach without the other nodes. */
+    public static Layout layoutOf(Collection<Member> members) {
+        return Layout.merged(members.stream().map(Member::layout).toList());
+    }
+
+    /** Returns the nodes that answered and say that they are members, sorted by name. */
+    public static Map<String, Member> joinedAmong(Map<String, Reading<Member>> looks) {
+        Map<String, Member> joined = answeredAmong(looks);
+        joined.values().removeIf(member -> !member.membership().isMember());
+        return joined;
+    }
+
+    /** Returns the nodes that answered, sorted by name. */
+    public static Map<String, Member> answeredAmong(Map<String, Reading<Member>> looks) {
+        Map<String, Member> answered = new TreeMap<>();
+        looks.forEach((name, look) -> look.asOptional().ifPresent(member -> answered.put(name, member)));
+        return answered;
+    }
+}

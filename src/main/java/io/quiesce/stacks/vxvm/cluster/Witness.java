@@ -1,0 +1,104 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * One node's view of the cluster and of the other nodes, which it identifies by host name.
+ *
+ * @param name the node's name in the inventory
+ */
+public record Witness(String name, Member view) {
+
+    public static List<String> names(List<Witness> witnesses, Predicate<Witness> matches) {
+        return witnesses.stream().filter(matches).map(Witness::name).toList();
+    }
+
+    /** Explains why this node's view of the others cannot be trusted; empty if it can. */
+    Optional<String> reasonToDistrust() {
+        Membership membership = view.membership();
+        if (!membership.isMember()) {
+            return Optional.of(name + " is " + membership.stateText());
+        }
+        if (!view.mode().configd()) {
+            return Optional.of("vxconfigd is disabled on " + name);
+        }
+        if (view.actor() == Actor.VCS && view.ports().members().isEmpty()) {
+            return Optional.of(name + " shows no port of GAB");
+        }
+        return Optional.empty();
+    }
+
+    /** Whether this node sees the host as a member: joined in the node map, or still set in the member mask. */
+    public boolean counts(String host) {
+        return view.ids().of(host).filter(MappedNode::isJoined).isPresent() || isIn(strangers(), host);
+    }
+
+    public boolean seesLeaving(String host) {
+        return isIn(view.membership().leavers(), host);
+    }
+
+    public boolean seesJoining(String host) {
+        return isIn(view.membership().joiners(), host);
+    }
+
+    /** Whether cfscluster on this node shows CVM running on the host; false if cfscluster was not run. */
+    public boolean showsCvmOn(String host) {
+        return view.cfs().filter(cfs -> cfs.showsCvmOn(host)).isPresent();
+    }
+
+    /** Whether cfscluster on this node shows CVM stopped on the host; false if cfscluster was not run. */
+    public boolean showsNoCvmOn(String host) {
+        return view.cfs().filter(cfs -> cfs.showsNoCvmOn(host)).isPresent();
+    }
+
+    private boolean isIn(Set<Integer> mask, String host) {
+        return view.ids().of(host).filter(entry -> mask.contains(entry.cvmId())).isPresent();
+    }
+
+    /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */
+    Set<Integer> strangers() {
+        Set<Integer> ids = new TreeSet<>(view.membership().members());
+        view.ids().joined().forEach(entry -> ids.remove(entry.cvmId()));
+        return ids;
+    }
+
+    /** Lists the host names for the CVM ids. An id that the node map lacks is shown as a number. */
+    public String hosts(Collection<Integer> ids) {
+        return new TreeSet<>(ids).stream().map(this::hostOf).collect(Collectors.joining(", "));
+    }
+
+    public String hostOf(int cvmId) {
+        return view.ids().entries().stream()
+                .filter(entry -> entry.cvmId() == cvmId)
+                .map(MappedNode::host)
+                .findFirst()
+                .orElse("CVM id " + cvmId);
+    }
+
+    /** Describes the reconfiguration that this node sees; empty if the cluster is quiet. */
+    public Optional<String> unrest() {
+        Membership membership = view.membership();
+        if (!membership.joiners().isEmpty()) {
+            return Optional.of(hosts(membership.joiners()) + " is joining");
+        }
+        if (!membership.leavers().isEmpty()) {
+            return Optional.of(hosts(membership.leavers()) + " is leaving");
+        }
+        if (membership.switchingMaster()) {
+            return Optional.of("the master role is being handed on");
+        }
+        if (view.fencing()) {
+            return Optional.of("a node is being fenced out");
+        }
+        if (membership.isMember() && view.mode().configd()) {
+            return view.mode().activity().map(activity -> "vxconfigd of %s is at work (%s)".formatted(name, activity));
+        }
+        return Optional.empty();
+    }
+}

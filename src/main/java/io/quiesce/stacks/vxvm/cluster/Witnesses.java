@@ -1,0 +1,98 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.Naming;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The members that can confirm a leave or a join, and the reasons why the other nodes cannot.
+ *
+ * @param fit the members whose view can be trusted, sorted by name
+ * @param excuses the reason for each other node, as a clause
+ */
+public record Witnesses(List<Witness> fit, List<String> excuses) {
+
+    /** The number of members that must agree, unless the cluster has fewer. */
+    public static final int NEEDED = 2;
+
+    public static Witnesses of(Map<String, Reading<Member>> nodes) {
+        List<Witness> fit = new ArrayList<>();
+        List<String> excuses = new ArrayList<>();
+        new TreeMap<>(nodes).forEach((name, reading) -> {
+            if (reading instanceof NotRead<Member> failed) {
+                excuses.add(name + " could not be read: " + failed.why());
+            } else {
+                Witness witness = new Witness(name, reading.orElseThrow());
+                witness.reasonToDistrust().ifPresentOrElse(excuses::add, () -> fit.add(witness));
+            }
+        });
+        return new Witnesses(List.copyOf(fit), List.copyOf(excuses));
+    }
+
+    /** Whether there are enough fit witnesses, given the number of other members. */
+    public boolean suffice(int members) {
+        return fit.size() >= needed(members);
+    }
+
+    private static int needed(int members) {
+        return Math.max(1, Math.min(NEEDED, members));
+    }
+
+    /** Describes how many of the required witnesses are fit, and why the others are not. */
+    public String shortfall(int members) {
+        String heard = "%d of the %d members that are needed can bear it out".formatted(fit.size(), needed(members));
+        return excuses.isEmpty() ? heard : heard + ": " + String.join("; ", excuses);
+    }
+
+    /** Returns the names of the matching witnesses, then the singular or plural verb; empty if none matches. */
+    public Optional<String> subjectAndVerb(Predicate<Witness> matches, String ofOne, String ofMany) {
+        List<String> names = Witness.names(fit, matches);
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", names) + " " + Naming.verb(names.size(), ofOne, ofMany));
+    }
+
+    public String names() {
+        return fit.stream().map(Witness::name).collect(Collectors.joining(", "));
+    }
+
+    /** Describes the first reconfiguration that a witness sees; empty if the cluster is quiet. */
+    public Optional<String> unrest() {
+        for (Witness witness : fit) {
+            Optional<String> unrest = witness.unrest();
+            if (unrest.isPresent()) {
+                return Optional.of(witness.name() + " says that " + unrest.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Describes how the witnesses contradict each other or themselves about the members; empty if they agree. */
+    public static Optional<String> disagreement(Collection<Witness> witnesses) {
+        for (Witness witness : witnesses) {
+            Set<Integer> strangers = witness.strangers();
+            if (!strangers.isEmpty()) {
+                return Optional.of("%s counts a member that its node map does not call joined (%s)"
+                        .formatted(witness.name(), witness.hosts(strangers)));
+            }
+        }
+        Map<String, String> members = new TreeMap<>();
+        witnesses.forEach(witness -> members.put(
+                witness.name(), witness.hosts(witness.view().membership().members())));
+        return new TreeSet<>(members.values()).size() < 2
+                ? Optional.empty()
+                : Optional.of(members.entrySet().stream()
+                        .map(entry -> entry.getKey() + " counts " + entry.getValue())
+                        .collect(Collectors.joining("; ")));
+    }
+}

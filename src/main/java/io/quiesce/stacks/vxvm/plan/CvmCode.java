@@ -1,0 +1,88 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings about the state of CVM on all nodes, before a leave or a join. */
+public enum CvmCode implements FindingCode {
+    NOT_IN_INVENTORY("The inventory has no such node in this cluster."),
+    LEAVING_ALREADY("The node is leaving the cluster already."),
+    CONFIGD_DISABLED("vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen."),
+    ROLE_NOT_SETTLED("nodestate says that the node is a member, vxdctl that its role is not settled."),
+    OUT_BUT_CVM_RUNS("The node says that it is out of the cluster; cfscluster on it says that CVM runs here."),
+    NODE_IS_SILENT("The node could not be looked at: {reason}.", "reason"),
+    UNKNOWN_MEMBER(
+            "{witness} counts {host} as a member, and no node of the inventory that was looked at is this one.",
+            "witness",
+            "host"),
+    OUTSIDER_IS_SILENT("The node does not answer ({reason}), and no member counts it as one.", "reason"),
+    POSSIBLE_MEMBER_IS_SILENT("The node could not be looked at: {reason}. It may be a member.", "reason"),
+    MEMBER_IS_SILENT(
+            "The member could not be looked at: {reason}. Whether the cluster is quiet cannot be seen without it.",
+            "reason"),
+    DIFFERENT_MEMBERS("The members disagree about who is one: {views}.", "views"),
+    OUTSIDER_IS_COUNTED("The node says that it is {state}; {witness} counts it as a member.", "state", "witness"),
+    IN_TRANSITION("The node is {state} just now.", "state"),
+    NOT_QUIET("The cluster is not quiet: {reconfiguration}.", "reconfiguration"),
+    GROUPS_DISABLED("Shared disk groups are disabled here, so vxconfigd has lost its master: {groups}.", "groups"),
+    JEOPARDY(
+            "GAB reports a jeopardy (seen on {witnesses}): a member has one heartbeat link left. If that link"
+                    + " fails too, the cluster cannot tell whether the node or the link is gone.",
+            "witnesses"),
+    NOT_CONFIGURED(
+            "cfscluster on {witnesses} says that the cluster is not configured for data sharing (V-35-41): it"
+                    + " bears nothing out.",
+            "witnesses"),
+    NO_CLUSTER_MANAGER(
+            "cfscluster on {witnesses} says that the cluster manager of this member does not run: VCS can do"
+                    + " nothing there.",
+            "witnesses"),
+    VOLUME_UNUSABLE(
+            "The volume is {kernelStates: or }: nobody can use it, and no leave or join mends that.", "kernelStates"),
+    RECOVERY_DELAYS_JOIN(
+            "The volume is {states: or }: the join is refused until its recovery maps are merged, and waits.",
+            "states"),
+    UNKNOWN_VOLUME_STATE(
+            "The volume is in a state that is not known here ({states: or }): it may need a resynchronisation"
+                    + " already.",
+            "states"),
+    RECOVERY_DELAYS_LEAVE("The volume is being resynchronised ({states: or }): the leave would be held up.", "states"),
+    NEEDS_RECOVERY_ALREADY(
+            "The volume needs a resynchronisation already ({states: or }): what this leave may do to it cannot be"
+                    + " told apart.",
+            "states"),
+    DIFFERENT_MASTERS("The members name different masters: {views:; }.", "views"),
+    OTHER_NAME_IN_MAP(
+            "The node calls itself {host}, and its node map has {mapped?nothing} for its id {id?(none)}: the"
+                    + " others could not be asked about it.",
+            "host",
+            "mapped",
+            "id"),
+    TASK_DELAYS_LEAVE("A volume task runs: {task}. It would hold the leave up, or fail.", "task"),
+    TASK_DELAYS_JOIN("A volume task runs: {task}. The join may have to wait for it.", "task"),
+    MEMBER_WITHOUT_CVM(
+            "{witnesses} {witnesses|counts|count} the node as a member; cfscluster there says that CVM does not"
+                    + " run on it.",
+            "witnesses"),
+    OUTSIDER_WITH_CVM(
+            "{witnesses} {witnesses|does|do} not count the node as a member; cfscluster there says that CVM runs"
+                    + " on it.",
+            "witnesses");
+
+    private final FindingTemplate template;
+
+    CvmCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "vxvm.cvm";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

@@ -1,0 +1,95 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.informs;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Makes the findings that the operator reads before a node rejoins. Has no side effects. */
+public final class JoinFindings {
+
+    private final String node;
+    private final Collection<Member> members;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private JoinFindings(String node, Collection<Member> members) {
+        this.node = node;
+        this.members = members;
+    }
+
+    /**
+     * Returns all findings, the most severe first.
+     *
+     * @param node the joining node
+     * @param looks the probe result of each inventory node, including {@code node}
+     * @param somethingIsToBePutBack whether a recorded leave of the node has not been undone yet
+     */
+    public static List<Finding> of(
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, boolean somethingIsToBePutBack) {
+        Map<String, Member> members = Member.joinedAmong(looks);
+        members.keySet()
+                .removeIf(name -> name.equals(node) || cluster.node(name).isEmpty());
+        JoinFindings rules = new JoinFindings(node, members.values());
+        rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
+        if (members.isEmpty()) {
+            rules.findings.add(blocks(cluster.name(), JoinCode.NO_MEMBER));
+        }
+        if (looks.get(node) instanceof Reading.Read<Member> own) {
+            rules.checkNode(own.value(), somethingIsToBePutBack);
+        }
+        rules.findings.add(informs(cluster.name(), JoinCode.DISKS_PAUSE));
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    private void checkNode(Member member, boolean somethingIsToBePutBack) {
+        Membership membership = member.membership();
+        if (membership.isMember()) {
+            // VCS joins a node automatically at boot, but does not undo the other changes of the leave
+            findings.add(
+                    somethingIsToBePutBack
+                            ? informs(node, JoinCode.JOINED_BY_ITSELF)
+                            : blocks(node, JoinCode.MEMBER_ALREADY));
+            return;
+        }
+        if (membership.state() == MembershipState.OUT && !membership.reason().isEmpty()) {
+            findings.add(informs(node, JoinCode.LAST_REASON, membership.reason()));
+        }
+        findings.add(actorFinding(member));
+        members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
+    }
+
+    private Finding actorFinding(Member member) {
+        return switch (Actor.forJoin(member, members)) {
+            case VCS -> informs(node, member.actor() == Actor.VCS ? JoinCode.BY_VCS : JoinCode.VCS_STARTS_FIRST);
+            case NONE ->
+                members.stream().anyMatch(other -> other.actor() != Actor.NONE)
+                        ? blocks(node, JoinCode.MONITOR_ONLY_ON_MEMBERS)
+                        : informs(node, JoinCode.WITHOUT_MONITOR);
+            case SERVICEGUARD -> blocks(node, JoinCode.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, JoinCode.ACTOR_UNCLEAR);
+        };
+    }
+
+    private void checkVcs(Vcs vcs, String host) {
+        vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
+        vcs.cvm().ifPresent(cvm -> {
+            if (cvm.frozen()) {
+                findings.add(blocks(cvm.name(), JoinCode.CVM_FROZEN));
+            }
+            if (!cvm.mayRunOn(host)) {
+                findings.add(blocks(cvm.name(), JoinCode.NOT_IN_SYSTEM_LIST, host));
+            }
+        });
+    }
+}

@@ -1,0 +1,134 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the findings that the operator reads before a node leaves. Has no side effects. */
+public final class LeaveFindings {
+
+    /** The kind of the finding that asks for consent to a master leaving without a successor. */
+    public static final String LEAVES_AS_MASTER = "leaves as master";
+
+    private final LeaveSurvey survey;
+    private final LeavePlan plan;
+    private final String node;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private LeaveFindings(LeaveSurvey survey, LeavePlan plan) {
+        this.survey = survey;
+        this.plan = plan;
+        this.node = plan.node();
+    }
+
+    /** All findings, the gravest first. */
+    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(survey, plan);
+        rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
+        Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
+        survey.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
+        rules.checkApplications();
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    /** The findings for a node that has left already: the others must be able to spare it, and it must be able to join. */
+    static List<Finding> afterLeave(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(survey, plan);
+        rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(survey.node()), survey.looks()));
+        JoinFindings.of(cluster, survey.node(), survey.looks(), true).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .forEach(rules.findings::add);
+        rules.findings.add(informs(survey.node(), LeaveCode.HAS_LEFT));
+        rules.checkApplications();
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    private void checkNode(Cluster cluster, Member member) {
+        if (!member.membership().isMember()) {
+            findings.add(
+                    blocks(node, LeaveCode.NOT_A_MEMBER, member.membership().stateText()));
+            return;
+        }
+        findings.addAll(new RemainingFindings(cluster, List.of(node), survey.looks()).all());
+        findings.add(actorFinding(member));
+        checkMaster(member);
+        List<String> ports = BeforeReboot.portsAfterLeave(member);
+        if (!ports.isEmpty()) {
+            findings.add(needsConsent(node, LeaveCode.GAB_PORTS_STAY_OPEN, ports));
+        }
+        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
+        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, survey.programsOfGroups()))
+                .all(member, survey.openness()));
+    }
+
+    /** A cluster is quiet if nothing changed between two looks. */
+    private void checkSecondLook(String name, Member member) {
+        Reading<Membership> later = survey.later().get(name);
+        if (later == null) {
+            findings.add(blocks(name, LeaveCode.NO_SECOND_PROBE));
+        } else if (later instanceof NotRead<Membership> failed) {
+            findings.add(blocks(name, LeaveCode.SECOND_PROBE_FAILED, failed.why()));
+        } else {
+            checkUnchanged(name, member.membership(), later.orElseThrow());
+        }
+    }
+
+    private void checkUnchanged(String name, Membership before, Membership after) {
+        if (!after.sequence().equals(before.sequence())) {
+            findings.add(blocks(name, LeaveCode.RECONFIGURED, before.sequence(), after.sequence()));
+        } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
+            findings.add(blocks(name, LeaveCode.RECONFIGURATION_BEGAN));
+        }
+    }
+
+    private Finding actorFinding(Member member) {
+        return switch (member.actor()) {
+            case VCS -> informs(node, LeaveCode.BY_VCS, plan.cvmGroup());
+            case NONE -> findingWithoutMonitor();
+            case SERVICEGUARD -> blocks(node, LeaveCode.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, LeaveCode.ACTOR_UNCLEAR);
+        };
+    }
+
+    private Finding findingWithoutMonitor() {
+        for (Member other : Member.answeredAmong(survey.others()).values()) {
+            if (other.actor() != Actor.NONE) {
+                return blocks(node, LeaveCode.MONITOR_ONLY_ON, other.node());
+            }
+        }
+        return informs(node, LeaveCode.WITHOUT_MONITOR);
+    }
+
+    private void checkMaster(Member member) {
+        boolean masterById =
+                member.membership().nodeId().equals(member.membership().masterId());
+        if (masterById != member.isMaster() && member.mode().configd()) {
+            findings.add(blocks(node, LeaveCode.MASTER_UNCLEAR));
+        } else if (!plan.newMaster().isEmpty()) {
+            findings.add(informs(node, LeaveCode.HANDS_MASTER_TO, plan.newMaster()));
+        } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
+            findings.add(needsConsent(
+                            node, LeaveCode.PROTOCOL_TOO_OLD, member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
+                    .ofKind(LEAVES_AS_MASTER));
+        } else if (member.isMaster()) {
+            findings.add(blocks(node, LeaveCode.NO_SUCCESSOR));
+        }
+    }
+
+    private void checkApplications() {
+        plan.applications().forEach(name -> findings.add(informs(node, LeaveCode.APPLICATION_IS_HALTED, name)));
+        survey.unknown().forEach((name, why) -> findings.add(blocks(node, LeaveCode.APPLICATION_UNKNOWN, name, why)));
+    }
+}

@@ -1,0 +1,76 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Witness;
+import io.quiesce.stacks.vxvm.vcs.CvmSentences;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells the operator why a leave has not finished. */
+public final class LeaveWait {
+
+    private LeaveWait() {}
+
+    public static String explanation(
+            LeavePlan plan, Reading<Member> node, Reading<Openness> openness, Map<String, Reading<Member>> survivors) {
+        Set<String> reasons = new LinkedHashSet<>();
+        addOpenVolumes(openness, reasons);
+        List<Witness> witnesses = new ArrayList<>();
+        if (node instanceof NotRead<Member> failed) {
+            reasons.add("the node does not answer: " + failed.why());
+        }
+        node.asOptional().ifPresent(member -> witnesses.add(new Witness(plan.node(), member)));
+        Member.answeredAmong(survivors).forEach((name, member) -> witnesses.add(new Witness(name, member)));
+        for (Witness witness : witnesses) {
+            reconfiguration(plan, witness).ifPresent(reasons::add);
+            witness.view().vcs().ifPresent(vcs -> addVcsTroubles(plan, vcs, reasons));
+            for (RecoveryTask task : witness.view().tasks()) {
+                reasons.add("a volume task runs on %s: %s".formatted(witness.name(), task.description()));
+            }
+        }
+        return reasons.isEmpty()
+                ? "Nobody can say what the leave waits for: no shared volume is open on the node, and nothing else is going on."
+                : "The leave waits: " + String.join("; ", reasons) + ".";
+    }
+
+    /** Adds each open volume and its holders, as in {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
+    private static void addOpenVolumes(Reading<Openness> openness, Set<String> reasons) {
+        if (openness instanceof NotRead<Openness> failed) {
+            reasons.add("which shared volumes are open on the node cannot be read: " + failed.why());
+            return;
+        }
+        Openness volumes = openness.orElseThrow();
+        List<String> open = volumes.open().stream()
+                .map(volume -> volume.key() + " is open (" + volumes.holdersText(volume.key()) + ")")
+                .sorted()
+                .toList();
+        if (!open.isEmpty()) {
+            reasons.add(CvmSentences.firstFew(open));
+        }
+    }
+
+    /** Describes a reconfiguration other than this leave, if the witness sees one. */
+    private static Optional<String> reconfiguration(LeavePlan plan, Witness witness) {
+        boolean onlyThisLeave = witness.seesLeaving(plan.host())
+                && witness.view().membership().leavers().size() == 1
+                && witness.view().membership().joiners().isEmpty();
+        return onlyThisLeave ? Optional.empty() : witness.unrest();
+    }
+
+    private static void addVcsTroubles(LeavePlan plan, Vcs vcs, Set<String> reasons) {
+        vcs.troubles().forEach(trouble -> reasons.add(trouble.clause()));
+        vcs.group(plan.cvmGroup())
+                .filter(ServiceGroup::frozen)
+                .ifPresent(group -> reasons.add("the group " + group.name() + " is frozen"));
+    }
+}

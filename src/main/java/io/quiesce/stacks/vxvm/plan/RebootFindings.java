@@ -1,0 +1,39 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Turns the findings of a leave into those of a reboot, which stops VCS and closes the GAB ports itself. Pure. */
+public final class RebootFindings {
+
+    private static final Set<String> ONLY_OF_A_LEAVE = Set.of(
+            LeaveCode.GAB_PORTS_STAY_OPEN.id(),
+            VcsCode.ENGINE_SHUTDOWN_PROMPTS.id(),
+            VcsCode.ENGINE_SHUTDOWN_REFUSES.id());
+
+    private RebootFindings() {}
+
+    /**
+     * All findings, the gravest first.
+     *
+     * @param hasLeft whether an earlier run has taken the node out of the cluster, and this one finishes its reboot
+     */
+    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan, boolean hasLeft) {
+        Optional<Finding> engine = survey.leaving()
+                .asOptional()
+                .flatMap(Member::vcs)
+                .filter(vcs -> !vcs.allowsLocalStop())
+                .map(vcs -> Finding.blocks(cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown()));
+        Stream<Finding> ofLeave = (hasLeft
+                        ? LeaveFindings.afterLeave(cluster, survey, plan)
+                        : LeaveFindings.of(cluster, survey, plan))
+                .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
+        return Stream.concat(engine.stream(), ofLeave).sorted().toList();
+    }
+}

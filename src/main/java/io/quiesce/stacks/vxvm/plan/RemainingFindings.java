@@ -1,0 +1,114 @@
+package io.quiesce.stacks.vxvm.plan;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.needsConsent;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Layout;
+import io.quiesce.stacks.vxvm.volumes.Plex;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the other nodes can spare the nodes that go. The plan of a leave and the question before each
+ * disruption use the same findings, so the approval covers exactly what has not got worse. Pure.
+ */
+public final class RemainingFindings {
+
+    private final Cluster cluster;
+    private final Collection<String> going;
+    private final Map<String, Reading<Member>> looks;
+    private final Map<String, Member> remaining;
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** @param looks the probe result of each inventory node, including those that go */
+    RemainingFindings(Cluster cluster, Collection<String> going, Map<String, Reading<Member>> looks) {
+        this.cluster = cluster;
+        this.going = going;
+        this.looks = looks;
+        this.remaining = Member.joinedAmong(looks);
+        remaining.keySet().removeAll(going);
+    }
+
+    /**
+     * Returns what speaks against a disruption of these nodes now, the gravest first. Their own state does not count,
+     * because they may have left or be down already.
+     */
+    public static List<Finding> obstacles(
+            Cluster cluster, Collection<String> going, Map<String, Reading<Member>> looks) {
+        Stream<Finding> ofCluster = going.stream()
+                .flatMap(node -> new ClusterFindings(cluster, node, true, looks).all().stream())
+                .filter(finding -> !going.contains(finding.subject()));
+        return Stream.concat(ofCluster, new RemainingFindings(cluster, going, looks).all().stream())
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .sorted()
+                .distinct()
+                .toList();
+    }
+
+    List<Finding> all() {
+        checkMembers();
+        remaining.values().forEach(this::checkServiceGroups);
+        Layout layout = Member.layoutOf(remaining.values());
+        layout.plexes().forEach((volume, plexes) -> checkMirrors(layout, volume, plexes));
+        return findings;
+    }
+
+    /** A silent node that a member still counts is left to {@link ClusterFindings}, which blocks for it. */
+    private void checkMembers() {
+        int counted = remaining.size();
+        for (String node : cluster.nodeNames()) {
+            if (going.contains(node) || remaining.containsKey(node)) {
+                continue;
+            }
+            if (isSilentMember(node)) {
+                counted++;
+            } else {
+                findings.add(needsConsent(node, RemainingCode.OTHER_NODE_IS_OUT));
+            }
+        }
+        for (String node : going) {
+            if (counted == 0) {
+                findings.add(blocks(node, LeaveCode.LAST_MEMBER));
+            } else if (counted == 1) {
+                findings.add(needsConsent(node, LeaveCode.ONE_SURVIVOR));
+            }
+        }
+    }
+
+    private boolean isSilentMember(String node) {
+        return !(looks.get(node) instanceof Reading.Read<Member>)
+                && Member.joinedAmong(looks).values().stream()
+                        .flatMap(member -> member.ids().joined().stream())
+                        .anyMatch(entry -> ClusterFindings.isHostOf(cluster, entry.host(), node));
+    }
+
+    private void checkServiceGroups(Member member) {
+        member.vcs().map(Vcs::groups).orElse(List.of()).stream()
+                .filter(group -> group.flags(member.host()).contains("FAULTED"))
+                .forEach(group -> findings.add(needsConsent(group.name(), RemainingCode.GROUP_FAULTED, member.node())));
+    }
+
+    /** Both findings about a plex have one kind: consent that it goes with the node covers its absence afterwards. */
+    private void checkMirrors(Layout layout, String volume, List<Plex> plexes) {
+        if (plexes.stream().noneMatch(layout::holds)) {
+            findings.add(blocks(volume, RemainingCode.LAST_MIRROR, going));
+        }
+        for (Plex plex : plexes) {
+            if (!layout.holds(plex)) {
+                Finding finding = plex.isCurrent()
+                        ? needsConsent(volume, RemainingCode.MIRROR_GOES, plex.name())
+                        : needsConsent(volume, RemainingCode.MIRROR_NOT_CURRENT, plex.name(), plex.stateText());
+                findings.add(finding.ofKind("plex " + plex.name()));
+            }
+        }
+    }
+}

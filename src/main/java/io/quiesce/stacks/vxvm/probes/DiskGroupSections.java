@@ -1,0 +1,65 @@
+package io.quiesce.stacks.vxvm.probes;
+
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.vxvm.RecordTable;
+import io.quiesce.stacks.vxvm.volumes.Layout;
+import io.quiesce.stacks.vxvm.volumes.PlexRecords;
+import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import io.quiesce.stacks.vxvm.volumes.VolumeLog;
+import io.quiesce.stacks.vxvm.volumes.VolumeRecords;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The sections of the output of {@link Probes} that belong to one disk group. */
+public record DiskGroupSections(String name, List<Section> parts) {
+
+    List<SharedVolume> volumes() {
+        return mergedVolumes(name, only("volumes").lines(), only("records").lines());
+    }
+
+    /**
+     * Merges the two listings of the volumes. Throws if one was truncated, because a missing volume could be open.
+     *
+     * @param records the output of {@code vxprint -lv}
+     * @param table the output of {@code vxprint -ht}
+     */
+    public static List<SharedVolume> mergedVolumes(String group, List<String> records, List<String> table) {
+        List<SharedVolume> volumes = VolumeRecords.read(group, records);
+        RecordTable listed = RecordTable.read(group, table);
+        TreeSet<String> missing = new TreeSet<>(listed.volumes());
+        volumes.forEach(volume -> missing.remove(volume.name()));
+        if (!missing.isEmpty()) {
+            throw new Unreadable("vxprint -g " + group + " -lv", String.join("\n", records), "volumes " + missing);
+        }
+        if (listed.volumes().isEmpty() && !volumes.isEmpty()) {
+            throw new Unreadable(
+                    "vxprint -g " + group + " -ht", String.join("\n", table), "a 'v' record for each volume");
+        }
+        return volumes.stream()
+                .map(volume -> volume.log() == VolumeLog.NONE && listed.logged().contains(volume.name())
+                        ? volume.withLog(VolumeLog.FAST_RESYNC)
+                        : volume)
+                .toList();
+    }
+
+    Layout layout() {
+        return PlexRecords.read(name, only("records").lines());
+    }
+
+    /** Maps each volume set to its volumes. */
+    Map<String, Set<String>> sets() {
+        return RecordTable.read(name, only("records").lines()).sets();
+    }
+
+    List<Section> every(String part) {
+        return new Sections(parts).every(part);
+    }
+
+    private Section only(String part) {
+        return Probes.only(new Sections(parts), "the look at disk group " + name, part);
+    }
+}

@@ -1,0 +1,214 @@
+package io.quiesce.stacks.vxvm.probes;
+
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.vxvm.VeritasNames;
+import io.quiesce.stacks.vxvm.VeritasOutput;
+import io.quiesce.stacks.vxvm.cluster.ClusterMode;
+import io.quiesce.stacks.vxvm.cluster.CvmRole;
+import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.cluster.NodeState;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import io.quiesce.stacks.vxvm.volumes.DiskGroup;
+import io.quiesce.stacks.vxvm.volumes.Holder;
+import io.quiesce.stacks.vxvm.volumes.Holders;
+import io.quiesce.stacks.vxvm.volumes.HostUses;
+import io.quiesce.stacks.vxvm.volumes.MountTable;
+import io.quiesce.stacks.vxvm.volumes.MountTable.MountRow;
+import io.quiesce.stacks.vxvm.volumes.OpenFiles;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Builds an {@link Openness} from the output of {@link OpenVolumes}. A volume counts as open if it has the flag {@code
+ * open} or if a holder was found.
+ */
+final class OpenAnswers {
+
+    static final String WHAT = "the look at open volumes";
+    private static final String NO_FILE = "No such file or directory";
+    private static final int NONE_FOUND = 1;
+
+    private final Sections sections;
+    private final boolean isOut;
+    private final ClusterMode mode;
+    private final MountTable mounts;
+    private final List<DiskGroup> groups;
+
+    OpenAnswers(Sections sections) {
+        this.sections = sections;
+        this.isOut = NodeState.read(part("nodestate").lines()).state() == MembershipState.OUT;
+        this.mode = ClusterMode.read(part("mode"));
+        this.mounts = MountTable.read(part("mounts").lines());
+        this.groups = part("dgs").ok() ? DiskGroup.readAll(part("dgs").lines()) : List.of();
+    }
+
+    /** Explains why the node's list of volumes may be incomplete; empty if the list can be trusted. */
+    Optional<String> doubt() {
+        List<String> shared = DiskGroup.sharedNames(groups);
+        return isOut ? doubtOutsideCluster(shared) : doubtInsideCluster(shared);
+    }
+
+    private Optional<String> doubtOutsideCluster(List<String> shared) {
+        if (mode.role() != CvmRole.OUT) {
+            return Optional.of("vxclustadm says that the node is out of the cluster, vxdctl that it is in it");
+        }
+        return DiskGroup.readableNames(groups).isEmpty()
+                ? Optional.empty()
+                : Optional.of("the node is out of the cluster, and yet the shared disk groups "
+                        + String.join(", ", shared) + " are imported");
+    }
+
+    private Optional<String> doubtInsideCluster(List<String> shared) {
+        if (!mode.configd()) {
+            return Optional.of("vxconfigd is not enabled, so nothing tells which volumes are open");
+        }
+        if (mode.role() == CvmRole.OUT) {
+            return Optional.of("vxclustadm says that the node is in the cluster, vxdctl that it is not");
+        }
+        List<String> disabled = DiskGroup.disabledSharedNames(groups);
+        if (!disabled.isEmpty()) {
+            return Optional.of("the disk groups " + String.join(", ", disabled)
+                    + " are disabled here, so nothing tells which of their volumes are open");
+        }
+        return part("dgs").ok() && shared.isEmpty()
+                ? Optional.of("the node is in the cluster, and yet it lists no shared disk group")
+                : Optional.empty();
+    }
+
+    /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
+    Set<String> runnableSections() {
+        Set<String> run = new HashSet<>();
+        if (mounts.rows().stream().anyMatch(MountRow::isCluster)) {
+            run.add("primary");
+        }
+        if (!isOut && sections.find("files").isPresent()) {
+            run.addAll(Set.of("files", "odm", "exports", "swaps", "loops"));
+        }
+        return run;
+    }
+
+    /**
+     * Returns the sections that must have exit code 0. The sections that name holders count only if a volume is open or
+     * mounted. A missing export table means no exports, and a missing {@code /dev/odm} means no Oracle Disk Manager.
+     * lsof exits with 1 when it finds no process.
+     */
+    Set<String> requiredSections() {
+        if (isOut) {
+            return Set.of();
+        }
+        Set<String> needed = new HashSet<>(Set.of("dgs", "records", "volumes"));
+        sections.find("files").ifPresent(files -> {
+            needed.addAll(Set.of("swaps", "loops"));
+            for (String optional : List.of("exports", "odm")) {
+                if (!part(optional).text().endsWith(NO_FILE)) {
+                    needed.add(optional);
+                }
+            }
+            if (files.code() != NONE_FOUND) {
+                needed.add("files");
+            }
+        });
+        return needed;
+    }
+
+    Openness openness() {
+        if (isOut) {
+            return new Openness(0, List.of(), possiblySharedMounts(Map.of()), Map.of());
+        }
+        List<DiskGroupSections> read = Probes.groups(sections, DiskGroup.readableNames(groups));
+        List<SharedVolume> volumes =
+                read.stream().flatMap(group -> group.volumes().stream()).toList();
+        Map<String, String> primaries = new HashMap<>();
+        read.forEach(group -> addPrimaries(group, primaries));
+        List<ClusterMount> mounted = possiblySharedMounts(primaries);
+        Map<String, Set<String>> devices = devices(read, volumes);
+        for (ClusterMount mount : mounted) {
+            if (!devices.containsKey(mount.volume())) {
+                throw new Unreadable(
+                        "/proc/mounts", mount.volume() + " " + mount.point(), "volumes of " + devices.keySet());
+            }
+        }
+        Set<String> open = volumes.stream()
+                .filter(SharedVolume::open)
+                .map(SharedVolume::key)
+                .collect(Collectors.toSet());
+        Map<String, List<Holder>> holders = holders(devices, open);
+        return new Openness(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders);
+    }
+
+    /** The volumes behind each device that can be mounted: a volume, or a volume set under the set's own name. */
+    private static Map<String, Set<String>> devices(List<DiskGroupSections> groups, List<SharedVolume> volumes) {
+        Map<String, Set<String>> devices = new TreeMap<>();
+        volumes.forEach(volume -> devices.put(volume.key(), Set.of(volume.key())));
+        groups.forEach(group -> group.sets()
+                .forEach((set, names) -> devices.put(
+                        group.name() + "/" + set,
+                        names.stream().map(name -> group.name() + "/" + name).collect(Collectors.toSet()))));
+        return devices;
+    }
+
+    private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open) {
+        Holders holders = new Holders(mounts, devices);
+        // failed sections can be skipped: the caller has checked the required ones
+        lines("swaps").ifPresent(lines -> holders.addSwaps(HostUses.swaps(lines)));
+        lines("loops").ifPresent(lines -> holders.addLoops(HostUses.loops(lines)));
+        lines("exports").ifPresent(lines -> holders.addExports(HostUses.exports(lines)));
+        sections.find("files").ifPresent(files -> holders.addProcesses(OpenFiles.read(files.lines()), open));
+        return holders.byVolume(open);
+    }
+
+    private static List<SharedVolume> withHeldAsOpen(List<SharedVolume> volumes, Set<String> held) {
+        return volumes.stream()
+                .map(volume -> held.contains(volume.key()) ? volume.asOpen() : volume)
+                .toList();
+    }
+
+    /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
+    private List<ClusterMount> possiblySharedMounts(Map<String, String> primaries) {
+        return mounts.rows().stream()
+                .filter(row -> row.volume().isPresent())
+                .filter(row -> groups.stream().filter(row::isIn).allMatch(DiskGroup::shared))
+                .map(row -> row.mount(primaries.getOrDefault(row.point(), "")))
+                .toList();
+    }
+
+    private static void addPrimaries(DiskGroupSections group, Map<String, String> primaries) {
+        List<String> points = group.every("point").stream()
+                .map(point -> MountTable.unescaped(point.firstLine().replace("%%", "%")))
+                .toList();
+        List<Section> answers = group.every("primary");
+        if (points.size() != answers.size()) {
+            throw new Unreadable(WHAT, points.toString(), answers.size() + " answers of fsclustadm -v showprimary");
+        }
+        for (int i = 0; i < points.size(); i++) {
+            primaries.put(points.get(i), primary(answers.get(i)));
+        }
+    }
+
+    /** Returns the primary's host name; empty if fsclustadm fails, as it does for a non-cluster file system. */
+    private static String primary(Section section) {
+        if (!section.ok()) {
+            return "";
+        }
+        VeritasOutput printed = VeritasOutput.ascii("fsclustadm -v showprimary", section.lines());
+        return printed.onlyLine(VeritasNames.OF_HOST, "the name of one host");
+    }
+
+    private Optional<List<String>> lines(String name) {
+        return Optional.of(part(name)).filter(Section::ok).map(Section::lines);
+    }
+
+    private Section part(String name) {
+        return Probes.only(sections, WHAT, name);
+    }
+}

@@ -1,0 +1,109 @@
+package io.quiesce.stacks.vxvm.probes;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads on one node which shared volumes are open and who holds them: volume by volume, mount table, exports,
+ * processes, swap, loop devices. One command.
+ */
+@Sends(value = "fsclustadm -v showprimary", source = "Veritas InfoScale 7, fsclustadm(1M)")
+@Sends(value = "lsof -w -F pcLn", source = "lsof 4.95, lsof(8)", seen = "4.95")
+@Sends(value = "losetup -a", source = "util-linux 2.38, losetup(8)", seen = "2.38")
+public final class OpenVolumes {
+
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+
+    /** Adds the block and raw devices of a group's open volumes to the arguments of lsof. */
+    private static final String OPEN_DEVICES =
+            """
+            for v in $(printf '%s\\n' "$out" | awk '$1 == "Volume:" {v = $2} $1 == "flags:" && $2 == "open" {print v}'); do
+              set -- "$@" "/dev/vx/dsk/$g/$v" "/dev/vx/rdsk/$g/$v"
+            done
+            """;
+
+    /**
+     * Loops over the mount points of a group's volumes. Each is used as a printf format, which decodes the kernel's
+     * octal escapes. Percent signs are therefore doubled first.
+     */
+    private static final String EACH_MOUNT =
+            """
+            for e in $(printf '%s\\n' "$table" | awk -v g="$g" \\
+                '$1 ~ "^/dev/vx/dsk/" {split($1, d, "/"); gsub(/%/, "%%", $2); if (d[5] == g) print $2}'); do
+              p=$(printf "$e."); p=${p%.}
+              set -- "$@" "$p"
+              section point printf '%s\\n' "$e"
+            """;
+
+    /** Oracle Disk Manager opens database files in the kernel. For its users, lsof shows only the driver's device. */
+    private static final String ODM_DEVICES =
+            """
+            if [ "$rc" = 0 ]; then
+              for f in $out; do set -- "$@" "/dev/odm/$f"; done
+            fi
+            """;
+
+    private static final String IF_ANYTHING_IS_OPEN = "if [ $# -gt 0 ]; then\n";
+
+    private static final Probes PROBES = new Probes()
+            .ask("nodestate", "vxclustadm -v nodestate")
+            .ask("mode", "vxdctl -c mode")
+            .ask("exports", "cat /var/lib/nfs/etab")
+            .ask("swaps", "cat /proc/swaps")
+            .ask("loops", "losetup -a")
+            .ask("mounts", "cat /proc/mounts")
+            .shell("table=$out\nset --\n")
+            .eachGroup()
+            .ask("records", "vxprint -g \"$g\" -ht")
+            .ask("volumes", "vxprint -g \"$g\" -lv")
+            .shell(OPEN_DEVICES)
+            .shell(EACH_MOUNT)
+            .ask("primary", "fsclustadm -v showprimary \"$p\"")
+            .endEach()
+            .endEach()
+            .shell(IF_ANYTHING_IS_OPEN)
+            .ask("odm", "ls /dev/odm")
+            .shell(ODM_DEVICES)
+            .ask("files", "lsof -w -F pcLn -- \"$@\"")
+            .shell("fi\n");
+
+    private final CommandRunner runner;
+
+    public OpenVolumes(CommandRunner runner) {
+        this.runner = runner;
+    }
+
+    /**
+     * Probes a node. If any disk group, volume or the mount table is unreadable, the result is "not read", never
+     * "closed". The result can be "nothing is open" in two cases only. Either the node reports that it is out, or
+     * vxconfigd is enabled and lists at least one shared group, with every volume read.
+     *
+     * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
+     */
+    public Reading<Openness> read(Target target) {
+        CommandResult result = runner.run(target, Command.read("open-volumes", PROBES.text(), DEADLINE));
+        return Reading.of(result, OpenVolumes::openness);
+    }
+
+    private static Reading<Openness> openness(Exited exited) {
+        Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));
+        Optional<String> basicFailure = PROBES.firstFailure(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
+        if (basicFailure.isPresent()) {
+            return new Reading.NotRead<>(basicFailure.get(), exited);
+        }
+        OpenAnswers answers = new OpenAnswers(sections);
+        Optional<String> failure = answers.doubt()
+                .or(() -> PROBES.firstFailure(sections, answers.runnableSections(), answers.requiredSections()));
+        return Probes.readUnless(failure, exited, answers::openness);
+    }
+}

@@ -1,0 +1,179 @@
+package io.quiesce.stacks.vxvm.probes;
+
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.vxvm.RecordTable;
+import io.quiesce.stacks.vxvm.VeritasPath;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Builds one shell script from many probes. Each has a timeout of 15 seconds, because vxconfigd can hang during a
+ * reconfiguration. The first timeout ends the script, so that hung programs do not use up the overall deadline.
+ *
+ * <p>Not thread-safe while it is being built.
+ */
+final class Probes {
+
+    private static final int NOT_EXECUTABLE = 126;
+
+    /**
+     * The exit code of VxVM programs when no matching record exists, for example in a disk group without volumes. A
+     * missing disk group gives the same code. vxintro(1M) lists the codes.
+     */
+    static final int NO_RECORD = 11;
+
+    /** An SSH login lacks the Veritas directories on its PATH. Serviceguard's is added to detect that product. */
+    private static final String BEGIN = "PATH=\"$PATH:" + VeritasPath.DIRECTORIES
+            + ":/usr/local/cmcluster/bin\"; export PATH\n"
+            + """
+            set -f
+            ask() {
+              part=$1; shift
+              section "$part" timeout -s KILL 15 "$@"
+              [ "$rc" != 137 ] || { printf '@end 0\\n'; exit 0; }
+            }
+            """;
+
+    /** Loops over the groups that {@code DiskGroup.readableNames} returns, using the preceding {@code vxdg list}. */
+    private static final String EACH_GROUP =
+            """
+            for g in $(printf '%s\\n' "$out" | awk '$2 ~ /^enabled,/ && $2 ~ /,shared(,|$)/ {print $1}'); do
+              section group printf '%s\\n' "$g"
+            """;
+
+    private final StringBuilder script = new StringBuilder(Sections.PRELUDE).append(BEGIN);
+    private final Map<String, String> programs = new LinkedHashMap<>();
+
+    /** Adds a probe. {@code program} is not quoted, so it may use shell variables such as {@code "$g"}. */
+    Probes ask(String part, String program) {
+        programs.put(part, program);
+        script.append("ask ").append(part).append(' ').append(program).append('\n');
+        return this;
+    }
+
+    /** Adds the VCS probes. Probes added before the next {@link #endVcs} run only if VCS answers. */
+    Probes vcs() {
+        return ask("summary", "hastatus -sum")
+                .shell("if [ \"$rc\" = 0 ]; then\n")
+                .ask("states", VcsAnswers.STATES)
+                .ask("attributes", VcsAnswers.GROUPS)
+                .ask("resources", VcsAnswers.RESOURCES)
+                .ask("dependencies", "hagrp -dep")
+                .ask("engine", VcsAnswers.ENGINE);
+    }
+
+    Probes endVcs() {
+        return shell("fi\n");
+    }
+
+    /** Appends shell code verbatim. */
+    Probes shell(String text) {
+        script.append(text);
+        return this;
+    }
+
+    /** Lists the disk groups and opens a loop over the shared ones; {@link #endEach} closes the loop. */
+    Probes eachGroup() {
+        return ask("dgs", "vxdg list").shell(EACH_GROUP);
+    }
+
+    Probes endEach() {
+        return shell("done\n");
+    }
+
+    String text() {
+        return script + Sections.END;
+    }
+
+    /**
+     * Describes the first probe that timed out, or was required and failed; empty if there is none.
+     *
+     * @param mustRun the sections whose program must have run, with any exit code
+     * @param mustSucceed the sections whose program must have exited with 0
+     */
+    Optional<String> firstFailure(Sections sections, Set<String> mustRun, Set<String> mustSucceed) {
+        String group = "";
+        for (Section section : sections.all()) {
+            group = section.name().equals("group") ? section.firstLine() : group;
+            String program =
+                    programs.getOrDefault(section.name(), section.name()).replace("\"$g\"", group);
+            if (section.killed()) {
+                return Optional.of("'" + program + "' did not answer within 15 s");
+            }
+            boolean absent = section.notInstalled() || section.code() == NOT_EXECUTABLE;
+            if (absent && (mustRun.contains(section.name()) || mustSucceed.contains(section.name()))) {
+                return Optional.of("'" + program + "' cannot be run: " + section.text());
+            }
+            if (!section.ok() && mustSucceed.contains(section.name())) {
+                return Optional.of("'" + program + "' ended with " + section.code() + ": " + section.text());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Runs the parser only if there is no failure. */
+    static <T> Reading<T> readUnless(Optional<String> failure, Exited exited, Supplier<T> parser) {
+        return failure.isPresent() ? new Reading.NotRead<>(failure.get(), exited) : new Reading.Read<>(parser.get());
+    }
+
+    /** Returns the only section with this name. A duplicate means corrupt output, and the first copy may be empty. */
+    static Section only(Sections sections, String what, String part) {
+        List<Section> found = sections.every(part);
+        if (found.size() != 1) {
+            throw new Unreadable(what, found.toString(), "one part '" + part + "'");
+        }
+        return found.get(0);
+    }
+
+    /**
+     * Replaces the failed volume listing of each empty disk group with an empty list. A group counts as empty if the
+     * exit code is {@link #NO_RECORD} and the record table confirms it.
+     */
+    static Sections withEmptyGroups(Sections sections) {
+        List<Section> all = new ArrayList<>();
+        String group = "";
+        List<String> records = List.of();
+        for (Section section : sections.all()) {
+            group = section.name().equals("group") ? section.firstLine() : group;
+            if (section.name().equals("records")) {
+                records = section.ok() ? section.lines() : List.of();
+            }
+            boolean empty = section.name().equals("volumes")
+                    && section.code() == NO_RECORD
+                    && RecordTable.read(group, records).saysNoVolumes();
+            all.add(empty ? new Section("volumes", 0, List.of()) : section);
+        }
+        return new Sections(all);
+    }
+
+    /**
+     * Splits the sections by shared disk group.
+     *
+     * @param expected the readable groups according to {@code vxdg list}
+     * @throws Unreadable if the script looped over different groups
+     */
+    static List<DiskGroupSections> groups(Sections sections, List<String> expected) {
+        List<DiskGroupSections> groups = new ArrayList<>();
+        for (Section section : sections.all()) {
+            if (section.name().equals("group")) {
+                groups.add(new DiskGroupSections(section.firstLine(), new ArrayList<>()));
+            } else if (!groups.isEmpty()) {
+                groups.get(groups.size() - 1).parts().add(section);
+            }
+        }
+        List<String> names = groups.stream().map(DiskGroupSections::name).toList();
+        if (!names.equals(expected)) {
+            throw new Unreadable("vxdg list", names.toString(), "the shared disk groups " + expected);
+        }
+        return groups;
+    }
+}

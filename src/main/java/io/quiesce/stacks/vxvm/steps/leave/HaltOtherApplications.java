@@ -1,0 +1,59 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.support.RunValues;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Skips applications that are not running. */
+@Described(
+        name = "Halt applications outside VCS",
+        version = 2,
+        text = "The step halts the applications of the approved plan that VCS does not manage. It halts "
+                + "them one by one, in the order of the inventory. It uses the commands that the inventory "
+                + "gives. It waits until it sees that each application is halted.",
+        destructive = true,
+        plan = true)
+@Component
+final class HaltOtherApplications implements Step {
+
+    private final LeaveSteps steps;
+    private final RunValues values;
+
+    HaltOtherApplications(LeaveSteps steps, RunValues values) {
+
+        this.steps = steps;
+        this.values = values;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        Cluster cluster = context.cluster();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        // marked first, so that what is halted before a skip is also halted again after a patch
+        values.setDrained(context.runId(), List.of(plan.target()), true);
+        for (Application application : cluster.applications()) {
+            if (plan.applications().contains(application.name())) {
+                Optional<Outcome> unfinished = round.change(
+                        Verb.HALT, application, () -> round.take(record -> record.withApplication(application.name())));
+                if (unfinished.isPresent()) {
+                    return unfinished.get();
+                }
+            }
+        }
+        return Outcome.done();
+    }
+}

@@ -1,0 +1,76 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NO_SUCCESSOR;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Hand over master role",
+        keywords = {"CVM"},
+        version = 2,
+        text = "If the node is the master of CVM, the step has it hand this role to another member. The "
+                + "approved plan names that member. The step does this only while nothing else goes on in "
+                + "the cluster. It waits until both nodes agree.",
+        destructive = true,
+        plan = true)
+@Component
+final class HandOverMaster implements Step {
+
+    private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
+
+    private final LeaveSteps steps;
+
+    HandOverMaster(LeaveSteps steps) {
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        SurveyedLeave approved = context.approvedPlan(SurveyedLeave.class);
+        LeavePlan plan = approved.plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(SKIPPING);
+        Reading<Member> own = round.readMember();
+        if (own instanceof Reading.NotRead<Member> silent) {
+            return round.unanswered(silent);
+        }
+        Optional<Member> successor = Optional.empty();
+        if (!plan.newMaster().isEmpty()) {
+            NodeRound atSuccessor = round.on(plan.newMaster());
+            Reading<Member> other = atSuccessor.readMember();
+            if (other instanceof Reading.NotRead<Member> silent) {
+                return atSuccessor.unanswered(silent);
+            }
+            successor = other.asOptional();
+        }
+        return act(round, plan, MasterHandover.asApproved(approved, own.orElseThrow(), successor));
+    }
+
+    private static Outcome act(NodeRound round, LeavePlan plan, MasterHandover handover) {
+        if (handover instanceof MasterHandover.AwaitQuietCluster wait) {
+            return round.on(wait.node()).againOrFailed(wait.why());
+        }
+        if (handover instanceof MasterHandover.NoSuccessor) {
+            return round.failed(NO_SUCCESSOR, VxvmStepSentences.BECAME_MASTER);
+        }
+        if (handover instanceof MasterHandover.HandRoleTo ask) {
+            return round.afterRequest(
+                    new Clustering(round.requests()).handMasterTo(round.node(), ask.host()),
+                    "The master role was not handed to " + plan.newMaster(),
+                    "The node is still the master.");
+        }
+        return Outcome.done();
+    }
+}

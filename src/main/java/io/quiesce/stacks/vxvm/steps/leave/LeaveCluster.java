@@ -1,0 +1,212 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.LeaveProof;
+import io.quiesce.stacks.vxvm.plan.LeaveWait;
+import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * The request is one act, which the node starts once per attempt, even if the connection or the engine fails. If the
+ * answer is lost, the step sends the same act again to learn its result.
+ *
+ * <p>The step records the point of no return before it sends the request. While it waits, it stores each probe as a
+ * sample with the reasons for the delay.
+ */
+@Described(
+        name = "Leave cluster",
+        version = 2,
+        text = "The step checks a last time whether anything stands in the way of the leave. Then it"
+                + " asks the node to leave. The node acts on this request only once, even if the "
+                + "connection is lost. From the request on there is no way back. The step waits until "
+                + "the node is out, however long that takes.",
+        sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
+        destructive = true,
+        plan = true,
+        needs = {"proveVolumesClosed", "handOverMaster", "waitUntilNodeMayLeave"},
+        owes = "verifyLeave")
+@Component
+final class LeaveCluster implements Step {
+
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+    private final Transcript transcript;
+
+    LeaveCluster(LeaveRecords records, LeaveSteps steps, Transcript transcript) {
+        this.records = records;
+        this.steps = steps;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        LeaveRecord record = records.of(context.runId());
+        Reading<Membership> membership = round.readMembership();
+        if (LeaveProof.isOut(membership).orElse(false)) {
+            round.take(before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
+            steps.recordWait(context, plan, List.of());
+            return Outcome.done(Map.of("leftCleanly", false));
+        }
+        if (record.leave() == LeaveProgress.BACK
+                || (record.leave() == LeaveProgress.OUT
+                        && membership.asOptional().isPresent())) {
+            membership.asOptional().ifPresent(now -> steps.nodeChanges().closeIfJoined(context, now));
+            return round.failed(
+                    MEMBER_AGAIN,
+                    plan.node() + " was out of the cluster and is a member again."
+                            + " It is not asked to leave a second time by this run.");
+        }
+        return record.isPastReturn()
+                ? followLeave(round, plan, record)
+                : round.unlessItMayStop().orElseGet(() -> beginLeave(round, plan, record, membership));
+    }
+
+    private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
+        List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
+        if (!obstacles.isEmpty()) {
+            return round.haltAgain(record).orElseGet(() -> heldUp(round, plan, obstacles));
+        }
+        passPointOfNoReturn(round, plan);
+        Reading<ActReceipt> answer = sendRequest(round, plan);
+        if (answer instanceof NotRead<ActReceipt> lost && wasNeverSent(lost)) {
+            takeBack(round, plan);
+            return lost.isSilence()
+                    ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
+                    : round.failed(NOT_SENT, LeaveSteps.sentence(lost.why()));
+        }
+        return recordAnswer(round, plan, record, answer)
+                .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
+    }
+
+    private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
+        Reading<Openness> openness = round.readOpenness();
+        if (mayAskAgain(round, plan, record, openness)) {
+            Optional<Outcome> no = record.leave() == LeaveProgress.ASKED ? round.unlessItMayStop() : Optional.empty();
+            Optional<Outcome> refused = no.or(() -> recordAnswer(round, plan, record, sendRequest(round, plan)));
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+        }
+        return awaitLeave(round, plan, openness);
+    }
+
+    /**
+     * Whether to send the same request again. An unconfirmed request may start the leave, so the volumes must be closed
+     * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
+     * is unnecessary, because the first answer is final.
+     */
+    private static boolean mayAskAgain(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+        if (record.leave() == LeaveProgress.ACCEPTED) {
+            return plan.actor() == Actor.NONE;
+        }
+        AgreedUse agreed = round.agreedUse();
+        return openness instanceof Reading.Read<Openness> read
+                && (read.value().allClosed()
+                        || (agreed.isForced()
+                                && agreed.uncovered(HeldVolumes.all(plan.node(), read.value()))
+                                        .isEmpty()));
+    }
+
+    /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
+    private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
+        steps.recordWait(round.context(), plan, obstacles);
+        return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
+    }
+
+    private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {
+        // each survivor counts the recovered blocks of the whole cluster; the second is a spare
+        List<String> counting = plan.survivors().stream().limit(2).toList();
+        Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
+        if (round.context().approvedPlan(SurveyedLeave.class).detachesMirrors()) {
+            steps.nodeChanges().takeMirrors(round.context(), plan.node());
+        }
+        round.take(before ->
+                before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
+        transcript.passesPointOfNoReturn(round.runId(), plan.node());
+        round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
+    }
+
+    private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
+        return new Clustering(round.runner()).leave(round.node(), plan.actor(), plan.cvmGroup(), plan.host());
+    }
+
+    /** Returns an outcome only if the node refused. A lost answer leaves the record as it is. */
+    private Optional<Outcome> recordAnswer(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<ActReceipt> answer) {
+        if (answer instanceof NotRead<ActReceipt>) {
+            return Optional.empty();
+        }
+        Optional<String> refusal = LeaveSteps.refusal(answer);
+        if (refusal.isPresent()) {
+            takeBack(round, plan);
+            return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
+        }
+        if (record.leave() != LeaveProgress.ACCEPTED) {
+            records.change(round.runId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
+        }
+        return Optional.empty();
+    }
+
+    /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
+    private static boolean wasNeverSent(NotRead<ActReceipt> lost) {
+        return lost.result() instanceof CommandResult.NotStarted notStarted
+                && notStarted.reason() != CommandResult.Reason.CANCELLED;
+    }
+
+    private void takeBack(NodeRound round, LeavePlan plan) {
+        records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        round.isBack(ChangeKind.MEMBERSHIP, "");
+        round.isBack(ChangeKind.MIRRORS, "");
+        transcript.clearPointOfNoReturn(round.runId());
+        round.note("%s has not taken the request to leave".formatted(plan.node()));
+    }
+
+    private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
+        Reading<Member> member = round.readMember();
+        Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
+        if (LeaveSteps.isOffTheNetwork(member)
+                && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
+            round.note("%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
+            return Outcome.done(Map.of("leftCleanly", false));
+        }
+        return waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors));
+    }
+
+    private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
+        steps.recordWait(round.context(), plan, List.of(reason));
+        return steps.again(round.context());
+    }
+}

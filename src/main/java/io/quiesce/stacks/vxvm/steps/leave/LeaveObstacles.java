@@ -1,0 +1,57 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the reasons on the node itself not to send the leave request yet. */
+final class LeaveObstacles {
+
+    private LeaveObstacles() {}
+
+    /** Each obstacle in words; empty if the node may be asked. */
+    static List<String> of(LeavePlan plan, BeforeLeave before) {
+        if (before.own() instanceof NotRead<Membership> silent) {
+            return List.of("%s could not be asked: %s".formatted(plan.node(), silent.why()));
+        }
+        List<String> obstacles = new ArrayList<>();
+        Membership own = before.own().orElseThrow();
+        if (!own.isQuiet() || !own.isMember()) {
+            obstacles.add("another reconfiguration is running, as seen from " + plan.node());
+        }
+        before.groups().flatMap(LeaveObstacles::vcsObstacle).ifPresent(obstacles::add);
+        if (before.openness() instanceof NotRead<Openness> silent) {
+            obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
+        } else if (!before.openness().orElseThrow().allClosed()) {
+            obstacles.addAll(openVolumeObstacles(before));
+        }
+        return obstacles;
+    }
+
+    /** VCS accepts an offline request for a frozen group, but never carries it out. */
+    private static Optional<String> vcsObstacle(Reading<Vcs> look) {
+        if (look instanceof NotRead<Vcs> silent) {
+            return Optional.of("VCS could not be asked: " + silent.why());
+        }
+        return look.asOptional()
+                .flatMap(Vcs::cvm)
+                .filter(ServiceGroup::frozen)
+                .map(group ->
+                        "the service group %s is frozen, so VCS would not take it offline".formatted(group.name()));
+    }
+
+    private static List<String> openVolumeObstacles(BeforeLeave before) {
+        return before.notAgreed().isEmpty() && !before.forced()
+                ? List.of("shared volumes are open or mounted")
+                : before.notAgreed().stream()
+                        .map(row -> "%s was opened again: %s (%s)".formatted(row.state(), row.what(), row.left()))
+                        .toList();
+    }
+}

@@ -1,0 +1,121 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeaveFindings;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.LeaveProof;
+import io.quiesce.stacks.vxvm.plan.LeaveSurvey;
+import io.quiesce.stacks.vxvm.plan.RebootFindings;
+import io.quiesce.stacks.vxvm.probes.GroupPrograms;
+import io.quiesce.stacks.vxvm.probes.OpenVolumes;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Plans a leave. Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
+@Component
+public final class LeavePlanner {
+
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
+
+    LeavePlanner(ApprovedPlan plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
+        this.changes = changes;
+        this.undone = undone;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    /** @param reboots whether the plan includes the reboot and the rejoin */
+    public Outcome run(StepContext context, PlanSurvey step, boolean reboots) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        String node = lease.setting("node");
+        LeaveSurvey survey = survey(context, cluster, node);
+        undone.close(context, survey.looks());
+        LeaveRecord earlier = reboots ? takenEarlier(cluster, survey) : LeaveRecord.EMPTY;
+        LeavePlan plan =
+                LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
+        List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
+                .flatMap(look -> look.asOptional().stream())
+                .map(Member::node)
+                .toList();
+        List<Finding> ofStack = reboots
+                ? RebootFindings.of(cluster, survey, plan, earlier.leave() == LeaveProgress.OUT)
+                : LeaveFindings.of(cluster, survey, plan);
+        List<String> applications = Stream.concat(plan.applications().stream(), earlier.applications().stream())
+                .distinct()
+                .toList();
+        Map<String, String> lines = Applications.lines(
+                cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of(), lines);
+        SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots, earlier);
+        ShownPlan shown =
+                plans.keep(context.runId(), surveyed, step, LeaveWording.view(lease, surveyed, survey.openness()));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** The progress stays {@code OUT} only if the node is still out. A node that has joined by itself leaves again. */
+    private LeaveRecord takenEarlier(Cluster cluster, LeaveSurvey survey) {
+        LeaveRecord taken = changes.pending(cluster.name(), survey.node())
+                .map(DatedLeaveRecord::record)
+                .orElse(LeaveRecord.EMPTY);
+        boolean isOut = taken.isPastReturn()
+                && LeaveProof.isOut(survey.leaving().map(Member::membership)).orElse(false);
+        return taken.withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
+    }
+
+    private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {
+        Target target = new Target(cluster.name(), node);
+        Map<String, Reading<Member>> looks = new TreeMap<>(new ClusterMembers(context).probeAll());
+        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(context.runner()).read(target));
+        Set<String> running = new TreeSet<>();
+        Map<String, String> unknown = new TreeMap<>();
+        Applications applications = new Applications(context.runner());
+        for (Application application : cluster.applications()) {
+            Reading<Boolean> runs = applications.runs(target, application);
+            if (runs instanceof Reading.NotRead<Boolean> failed) {
+                unknown.put(application.name(), failed.why());
+            } else if (runs.orElseThrow()) {
+                running.add(application.name());
+            }
+        }
+        Reading<Member> leaving = looks.remove(node);
+        List<String> nodes = cluster.nodeNames();
+        Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
+        Map<String, Set<String>> programs =
+                leaving.asOptional().flatMap(Member::vcs).isPresent()
+                        ? GroupPrograms.read(context.runner(), target)
+                        : Map.of();
+        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown, programs);
+    }
+}

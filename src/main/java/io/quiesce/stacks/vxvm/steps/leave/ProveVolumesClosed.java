@@ -1,0 +1,67 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.DrainRow;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** An open volume fails the step, unless two people agreed to cut off its holders. */
+@Described(
+        name = "Verify volumes are closed",
+        text = "Reads every volume of every shared disk group on the node. What cannot be read is not closed.",
+        needs = "unmountFileSystems")
+@Component
+final class ProveVolumesClosed implements Step {
+
+    /** An unmount that has just returned may still hold its volume for a moment. */
+    private static final Duration LINGERING = Duration.ofSeconds(5);
+
+    private final LeaveSteps steps;
+
+    ProveVolumesClosed(LeaveSteps steps) {
+
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        Reading<Openness> look = round.readOpenness();
+        if (look instanceof Reading.NotRead<Openness> silent) {
+            return round.unanswered(silent);
+        }
+        Openness openness = look.orElseThrow();
+        if (openness.allClosed()) {
+            round.note(VxvmStepSentences.allClosed(plan.node(), openness));
+            return Outcome.done();
+        }
+        return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
+    }
+
+    private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
+        AgreedUse agreed = round.agreedUse();
+        List<DrainRow> unagreed = agreed.uncovered(open);
+        if (agreed.isForced() && unagreed.isEmpty()) {
+            round.note(VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
+            return Outcome.done();
+        }
+        return round.againWithin(
+                LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
+    }
+}

@@ -1,0 +1,49 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.Drains;
+import org.springframework.stereotype.Component;
+
+/** Mounts do not count as holders here, because the run unmounts them after the drain. */
+@Described(
+        name = "Count open volumes",
+        text = "Reads on the node which shared volumes are in use and who holds each. What is only "
+                + "mounted does not count.",
+        parts = Drains.class,
+        doneWhen = "drained")
+@Component
+final class SampleOpenVolumes implements Step {
+
+    /** The name under which the transcript stores this drain's samples. */
+    static final String DRAIN = "volumes";
+
+    private final LeaveSteps steps;
+    private final Drains drains;
+
+    SampleOpenVolumes(LeaveSteps steps, Drains drains) {
+        this.steps = steps;
+        this.drains = drains;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        Reading<Openness> openness = round.readOpenness();
+        if (openness instanceof Reading.NotRead<Openness> silent) {
+            return round.unanswered(silent);
+        }
+        Openness open = openness.orElseThrow();
+        return drains.sampled(context, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
+    }
+}

@@ -1,0 +1,38 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.steps.planning.PlanSurvey;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for leave",
+        keywords = {"survey", "plan"},
+        text = "Checks the node that is to leave and every member without changing anything, and "
+                + "makes the plan for the leave.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyMember implements PlanSurvey {
+
+    private final LeavePlanner planner;
+
+    SurveyMember(LeavePlanner planner) {
+        this.planner = planner;
+    }
+
+    @Override
+    public Class<SurveyedLeave> plan() {
+        return SurveyedLeave.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        return planner.run(context, this, false);
+    }
+}

@@ -1,0 +1,146 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.PrimaryMove;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroups;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import io.quiesce.stacks.vxvm.volumes.Mounts;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/**
+ * VCS unmounts a busy file system by force, so the step checks for holders before it asks VCS. {@link Unmounting}
+ * explains the order of the actions.
+ */
+@Described(
+        name = "Unmount file systems",
+        version = 2,
+        text = "First the step moves the CFS primaries of the node to other members. Then it unmounts "
+                + "checkpoints. Next it has VCS take the groups that mount file systems offline. Last it "
+                + "unmounts what else was mounted by hand. It does not unmount what is in use, unless two "
+                + "people agreed to the cost.",
+        destructive = true,
+        plan = true,
+        needs = {"haltServiceGroups", "haltOtherApplications", "sampleOpenVolumes or force:offline-anyway"})
+@Component
+final class UnmountFileSystems implements Step {
+
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+
+    UnmountFileSystems(LeaveRecords records, LeaveSteps steps) {
+        this.records = records;
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        // a file system leaves the mount table before umount has written its data
+        return records.of(context.runId()).mounts().stream()
+                .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> unmountNext(round, plan));
+    }
+
+    private Outcome unmountNext(NodeRound round, LeavePlan plan) {
+        Reading<Openness> openness = round.readOpenness();
+        if (openness instanceof NotRead<Openness> silent) {
+            return round.unanswered(silent);
+        }
+        Optional<Reading<Vcs>> groups = plan.moves().stream().anyMatch(GroupMove::mounts)
+                ? Optional.of(round.readServiceGroups())
+                : Optional.empty();
+        if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
+            return round.unanswered(silent);
+        }
+        Openness open = openness.orElseThrow();
+        List<DrainRow> notAgreed = round.agreedUse().uncovered(HeldVolumes.users(plan.node(), open));
+        Set<String> alone = mountedOnlyHere(round, plan, open);
+        return act(round, plan, Unmounting.next(plan, alone, open, notAgreed, groups.flatMap(Reading::asOptional)));
+    }
+
+    /** Returns the mount points whose primary is the node and that no survivor has mounted. */
+    private static Set<String> mountedOnlyHere(NodeRound round, LeavePlan plan, Openness open) {
+        return plan.primaries().stream()
+                .map(PrimaryMove::point)
+                .filter(point -> Unmounting.isPrimary(plan, open, point))
+                .filter(point -> Unmounting.isAlone(round.members()
+                        .mounted(plan.cluster(), plan.survivors(), point)
+                        .values()))
+                .collect(Collectors.toSet());
+    }
+
+    private Outcome act(NodeRound round, LeavePlan plan, Unmounting next) {
+        if (next instanceof Unmounting.MovePrimary move) {
+            return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
+        }
+        if (next instanceof Unmounting.InUse use) {
+            return round.haltAgain(records.of(round.runId()))
+                    .orElseGet(() -> round.failed(
+                            VOLUMES_OPEN,
+                            "Shared volumes are in use by programs that nobody agreed to cut off: %s."
+                                    .formatted(HeldVolumes.summary(use.users()))));
+        }
+        if (next instanceof Unmounting.TakeOffline offline) {
+            return offline.isMoving()
+                    ? takeOffline(round, plan, offline)
+                    : round.unlessItMayStop().orElseGet(() -> takeOffline(round, plan, offline));
+        }
+        return next instanceof Unmounting.Unmount unmount
+                ? round.unlessItMayStop().orElseGet(() -> unmount(round, unmount.mount()))
+                : Outcome.done();
+    }
+
+    private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
+        round.take(record -> record.withPrimary(primary.point()));
+        Reading<ActReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
+        return round.afterRequest(
+                answer,
+                "%s could not become CFS primary of %s".formatted(primary.toNode(), primary.point()),
+                "The CFS primary of %s is still %s.".formatted(primary.point(), plan.host()));
+    }
+
+    private Outcome takeOffline(NodeRound round, LeavePlan plan, Unmounting.TakeOffline offline) {
+        GroupMove move = offline.move();
+        round.take(record -> record.withGroup(move.withoutSwitch()));
+        String notOffline = "The service group %s is not offline on the node.".formatted(move.group());
+        if (offline.isMoving()) {
+            return round.againOrFailed(notOffline);
+        }
+        Reading<ActReceipt> answer =
+                new ServiceGroups(round.requests()).offline(round.node(), move.group(), plan.host());
+        return round.afterRequest(
+                answer, "VCS refused to take the service group %s offline".formatted(move.group()), notOffline);
+    }
+
+    private Outcome unmount(NodeRound round, ClusterMount mount) {
+        round.take(record -> record.withMount(mount));
+        Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
+        return round.afterRequest(
+                answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");
+    }
+}

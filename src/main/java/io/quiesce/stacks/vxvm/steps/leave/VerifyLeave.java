@@ -1,0 +1,161 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.LeaveProof;
+import io.quiesce.stacks.vxvm.plan.LeaveProof.LeaveVerdict;
+import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmSettings;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** The leave is clean only if both probes agree and the survivors' recovery counters have not grown. */
+@Described(
+        name = "Verify leave",
+        version = 2,
+        text = "The step asks the node and the members that stay whether they agree that the node has "
+                + "left. It asks again a little later, since a resynchronisation takes a moment to show. It "
+                + "also ends the command that asked the node to leave.",
+        sets =
+                @Described.Sets(
+                        name = "leftCleanly",
+                        text = "true only if both sides agree, twice, and nothing was resynchronised"),
+        destructive = true,
+        plan = true,
+        needs = "leaveCluster",
+        owes = "sampleRecovery",
+        doneWhen = "leftCleanly")
+@Component
+final class VerifyLeave implements Step {
+
+    /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
+    private static final int SILENCES = 3;
+
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+    private final VxvmSettings settings;
+    private final Drains drains;
+    private final Cautions cautions;
+
+    VerifyLeave(LeaveRecords records, LeaveSteps steps, VxvmSettings settings, Drains drains, Cautions cautions) {
+        this.records = records;
+        this.steps = steps;
+        this.settings = settings;
+        this.drains = drains;
+        this.cautions = cautions;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        Reading<Member> member = round.readMember();
+        if (context.approvedPlan(SurveyedLeave.class).resumes()
+                && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
+            // there is no leave to prove, and the next step asks whether the cluster has settled
+            round.note(plan.node() + " is still out of the cluster, as an earlier run left it");
+            return Outcome.done(Map.of("leftCleanly", true));
+        }
+        Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
+        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
+        Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
+        if (cleanSince.isPresent()) {
+            return Duration.between(cleanSince.get(), context.now()).compareTo(settings.settleFor()) < 0
+                    ? Outcome.again(settings.settleFor())
+                    : finishByCounters(round, plan, member, survivors);
+        }
+        boolean silent = member.asOptional().isEmpty();
+        if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
+            // a host that is silent for a moment has not crashed
+            Duration patience = settings.settleFor().multipliedBy(SILENCES);
+            boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
+            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
+        }
+        return round.againOrFailed(LeaveSteps.sentence(doubt(verdict).orElseThrow()));
+    }
+
+    /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
+    private List<Sample> recordVerdict(StepContext context, LeavePlan plan, LeaveVerdict verdict) {
+        Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
+        return drains.keep(context, "proof", "doubts", row.stream().toList());
+    }
+
+    private static Optional<String> doubt(LeaveVerdict verdict) {
+        return verdict instanceof LeaveVerdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
+    }
+
+    /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
+    static Optional<Instant> cleanSince(List<Sample> looks) {
+        Optional<Instant> since = Optional.empty();
+        for (int i = looks.size() - 1; i >= 0 && looks.get(i).left() == 0; i--) {
+            since = Optional.of(looks.get(i).at());
+        }
+        return since;
+    }
+
+    /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
+    private Outcome finishByCounters(
+            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
+        Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
+        Set<String> grown = new TreeSet<>();
+        round.members()
+                .recoveredBlocks(plan.cluster(), before.keySet())
+                .forEach((name, blocks) -> grown.addAll(
+                        RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
+        String evidence = grown.isEmpty()
+                ? VxvmStepSentences.agreementClause(survivors)
+                : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
+        return finish(round, member, grown.isEmpty(), evidence);
+    }
+
+    private Outcome finish(NodeRound round, Reading<Member> look, boolean cleanly, String evidence) {
+        Optional<Member> member = look.asOptional();
+        if (member.isPresent()) {
+            stopLeaveCommand(round);
+        }
+        String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
+        round.note(round.node().node() + verdict + evidence);
+        boolean closesPorts =
+                cleanly && round.context().approvedPlan(SurveyedLeave.class).reboots();
+        member.filter(any -> !closesPorts).flatMap(BeforeReboot::warning).ifPresent(warning -> {
+            round.note(warning);
+            Target node = round.node();
+            cautions.keep(round.runId(), Caution.warning(node.cluster(), node.node(), BeforeReboot.TOPIC, warning));
+        });
+        return Outcome.done(Map.of("leftCleanly", cleanly));
+    }
+
+    private void stopLeaveCommand(NodeRound round) {
+        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.runId()));
+        if (!(ended instanceof Exited exited && exited.ok())) {
+            round.note("%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
+                    .formatted(round.node().node(), Reading.endingText(ended)));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.LeaveProof;
+import io.quiesce.stacks.vxvm.plan.RemainingFindings;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Waits for a quiet cluster and closed volumes, and stores the {@link LeaveObstacles} of each probe as a sample. */
+@Described(
+        name = "Wait until node may leave",
+        text = "Polls the node and the members that stay until nothing blocks the leave. Nothing has"
+                + " been asked of the node yet.",
+        inputs =
+                @Described.Input(
+                        name = "drainLimit",
+                        label = "Limit",
+                        text = "For how long to wait before a person is asked. ${drainLimit}: as the run was "
+                                + "started.",
+                        kind = InputKind.DURATION,
+                        required = true,
+                        defaultValue = "${drainLimit}"))
+@Component
+final class WaitUntilNodeMayLeave implements Step {
+
+    private final LeaveSteps steps;
+
+    WaitUntilNodeMayLeave(LeaveSteps steps) {
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        Reading<Membership> membership = round.readMembership();
+        if (LeaveProof.isOut(membership).orElse(false)) {
+            return Outcome.done();
+        }
+        List<String> obstacles = new ArrayList<>(LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership)));
+        RemainingFindings.obstacles(
+                        context.cluster(), List.of(plan.node()), round.members().probeAll())
+                .stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .forEach(finding ->
+                        obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
+        if (obstacles.isEmpty()) {
+            return Outcome.done();
+        }
+        steps.recordWait(context, plan, obstacles);
+        return round.againWithin(
+                Duration.parse(context.input("drainLimit")), LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
+    }
+}

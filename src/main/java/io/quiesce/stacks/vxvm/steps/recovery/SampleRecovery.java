@@ -1,0 +1,96 @@
+package io.quiesce.stacks.vxvm.steps.recovery;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check resync progress",
+        text =
+                "Asks every member which volumes are being resynchronised or have to be, and how far each is. "
+                        + "After a rejoin it also lists the mirrors that were current before the leave and are not yet so again.",
+        parts = Drains.class,
+        doneWhen = "drained")
+@Component
+public final class SampleRecovery implements Step {
+
+    private final LeaveSteps steps;
+    private final Drains drains;
+    private final LeaveRecords records;
+
+    SampleRecovery(LeaveSteps steps, Drains drains, LeaveRecords records) {
+        this.records = records;
+        this.steps = steps;
+        this.drains = drains;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String name = context.lease().cluster();
+        Optional<Cluster> cluster = context.findCluster();
+        return cluster.isPresent() ? sample(context, cluster.get()) : clusterIsGone(name);
+    }
+
+    /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
+    private Outcome clusterIsGone(String cluster) {
+
+        return Outcome.failed(Failure.of(
+                NOT_IN_INVENTORY,
+                name(),
+                "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
+    }
+
+    private Outcome sample(StepContext context, Cluster cluster) {
+        List<String> nodes = cluster.nodeNames();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Recovery recovery = Recovery.of(looks);
+        if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
+            String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
+            return steps.round(this, context, new Target(cluster.name(), silent))
+                    .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
+        }
+        Map<String, Member> members = Member.joinedAmong(looks);
+        LeaveRecord own = records.of(context.runId());
+        if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
+            return steps.round(this, context, new Target(cluster.name(), own.node()))
+                    .disturbed(NO_ANSWER, "The node had rejoined, but is silent or out of the cluster now.");
+        }
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
+        // while the node is out, the mirrors on its disks cannot return
+        if (members.containsKey(own.node())) {
+            rows.addAll(RecoveryRows.ofMirrors(
+                    members.values(), records.toUndo(context).mirrors()));
+            if (rows.isEmpty()) {
+                steps.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
+            }
+        }
+        if (rows.isEmpty()) {
+            context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
+        }
+        return drains.sampledWithProgress(context, "recovery", "volumes", rows);
+    }
+}

@@ -1,0 +1,80 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
+
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Restores the groups, then the applications, each in the reverse of the order in which they were halted. */
+@Described(
+        name = "Bring groups back",
+        version = 2,
+        text = "The step puts back what the record of the leave lists. First it brings back the service "
+                + "groups that mount nothing, children before parents. VCS switches such a group back or "
+                + "brings it online. Then the step starts the other applications. It leaves alone what runs "
+                + "already.",
+        destructive = true,
+        plan = true,
+        needs = "mountFileSystems")
+@Component
+final class BringGroupsBack implements Step {
+
+    private static final String SKIPPING = "What is not back stays where it is.";
+
+    private final TakenFromNode takenFromNode;
+    private final LeaveSteps steps;
+
+    BringGroupsBack(TakenFromNode takenFromNode, LeaveSteps steps) {
+        this.takenFromNode = takenFromNode;
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        NodeToRestore taken = takenFromNode.of(context);
+        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
+        return GroupsBack.bringNext(round, taken, group -> !group.mounts())
+                .orElseGet(() -> startNextApplication(
+                        round,
+                        steps.nodeChanges().withLateHalts(taken.node().cluster(), context.runId(), taken.record())));
+    }
+
+    private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
+        for (String name : LeaveRecord.lastFirst(record.applications())) {
+            Optional<Application> application = application(round.context(), name);
+            if (application.isEmpty()) {
+                return round.failed(
+                        NOT_IN_INVENTORY, "%s was halted and is not in the inventory any more.".formatted(name));
+            }
+            if (!application.get().mayRunOn(round.node().node())) {
+                return round.failed(
+                        NOT_IN_INVENTORY,
+                        "%s was halted on this node, which the inventory no longer names for it.".formatted(name));
+            }
+            Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});
+            if (unfinished.isPresent()) {
+                return unfinished.get();
+            }
+            round.isBack(ChangeKind.APPLICATION, name);
+        }
+        return Outcome.done();
+    }
+
+    private static Optional<Application> application(StepContext context, String name) {
+        return context.findCluster().map(Cluster::applications).orElse(List.of()).stream()
+                .filter(application -> application.name().equals(name))
+                .findFirst();
+    }
+}

@@ -1,0 +1,172 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.plan.JoinProof;
+import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict;
+import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
+import io.quiesce.stacks.vxvm.steps.recovery.RecoveryRows;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The step waits out a temporary refusal. Any other refusal fails the step, so that the operator decides. */
+@Described(
+        name = "Join cluster",
+        version = 3,
+        text = "The step asks the node to join the cluster, through VCS or directly. The node acts on "
+                + "this request only once. If a recovery kept the node out, the step asks again after the "
+                + "recovery. It waits until the node and the other members agree that the node has joined. "
+                + "It goes on waiting while time alone may help. If the members refuse the node because of a "
+                + "recovery although no volume is recovered, a person is asked after the limit.",
+        inputs =
+                @Described.Input(
+                        name = "drainLimit",
+                        label = "Limit",
+                        text = "For how long the members may refuse the node while nothing is recovered, before a "
+                                + "person is asked. ${drainLimit}: as the run was started.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "${drainLimit}"),
+        destructive = true,
+        plan = true,
+        needs = "waitForRecovery")
+@Component
+final class JoinCluster implements Step {
+
+    private static final String DRAIN = "join";
+
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+    private final Drains drains;
+    private final Transcript transcript;
+
+    JoinCluster(LeaveRecords records, LeaveSteps steps, Drains drains, Transcript transcript) {
+        this.records = records;
+        this.steps = steps;
+        this.drains = drains;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        RejoinPlan plan = RejoinPlan.approved(context);
+        NodeRound round = steps.round(this, context, plan.target());
+        Reading<Member> own = round.readMember();
+        Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
+        JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
+        if (!(verdict instanceof NotJoined notJoined)) {
+            // a long act outlives its step, so nothing else removes its job directory
+            new Clustering(round.runner()).forgetJoin(round.node());
+            round.isBack(ChangeKind.MEMBERSHIP, "");
+            return finish(context, plan.node(), others);
+        }
+        if (own instanceof Reading.NotRead<Member> silent) {
+            return round.unanswered(silent);
+        }
+        Membership membership = own.orElseThrow().membership();
+        if (context.round() > 0 && JoinProof.wasTurnedAway(membership)) {
+            new Clustering(round.runner()).forgetJoin(round.node());
+            return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
+        }
+        return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
+    }
+
+    private Outcome finish(StepContext context, String node, Map<String, Reading<Member>> others) {
+        drains.keep(context, DRAIN, "reasons", List.of());
+        context.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
+        // the record of a reboot stays open until all is back, so that a rejoin can finish the work
+        if (!records.of(context.runId()).isPastReturn()) {
+            records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        }
+        return Outcome.done();
+    }
+
+    private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, NotJoined verdict, Recovery recovery) {
+        if (!recovery.volumes().isEmpty()) {
+            return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
+        }
+        List<Sample> samples = transcript.samples(round.runId(), DRAIN);
+        Duration quiet = Duration.between(
+                quietSince(round.context().since(), samples), round.context().now());
+        return quiet.compareTo(LeaveSteps.drainLimit(round.context())) < 0
+                ? join(round, plan, verdict)
+                : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.refusedForNothing(quiet));
+    }
+
+    private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
+        Optional<String> refusal = LeaveSteps.refusal(
+                new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
+        if (refusal.isEmpty()) {
+            return awaitJoin(round, verdict);
+        }
+        // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
+        return plan.actor() == Actor.NONE && wasTurnedAway(round)
+                ? waitWithoutLimit(round, JoinProof.RECOVERY_IN_PROGRESS, List.of())
+                : round.refused("The node was asked to join and refused", refusal.get());
+    }
+
+    private boolean wasTurnedAway(NodeRound round) {
+        Reading<Membership> membership = round.readMembership();
+        return membership.asOptional().filter(JoinProof::wasTurnedAway).isPresent();
+    }
+
+    private Outcome awaitJoin(NodeRound round, NotJoined verdict) {
+        if (verdict instanceof JoinVerdict.NotAdmitted && round.context().round() > 0) {
+            return round.refused("The node was not admitted", verdict.why());
+        }
+        if (verdict instanceof JoinVerdict.JoinPending) {
+            return waitWithoutLimit(round, verdict.why(), List.of());
+        }
+        recordWait(round, verdict.why(), List.of());
+        return round.againOrFailed(LeaveSteps.sentence(verdict.why()));
+    }
+
+    private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
+        recordWait(round, reason, recovering);
+        return steps.again(round.context());
+    }
+
+    /** Records a sample with one row for the reason and one for each volume in recovery. */
+    private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
+        List<DrainRow> rows = new ArrayList<>(recovering);
+        rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
+        drains.keep(round.context(), DRAIN, "reasons", rows);
+    }
+
+    /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */
+    static Instant quietSince(Instant begun, List<Sample> samples) {
+        return samples.stream()
+                .filter(sample -> sample.at().isAfter(begun) && sample.left() > 1)
+                .map(Sample::at)
+                .max(Comparator.naturalOrder())
+                .orElse(begun);
+    }
+}

@@ -1,0 +1,74 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.Described;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.spin.plugin.variable.SpinValues;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "List what was stopped or moved",
+        text = "Lists, from the record of the run, what has been taken from the node so far. It asks no node.",
+        sets = @Described.Sets(name = "taken", text = "what was taken and how, for the form of Decide on putting back"),
+        raisesStepFailed = false)
+@Component
+public final class ListWhatWasTaken implements JavaDelegate {
+
+    private final LeaveRecords records;
+    private final Transcript transcript;
+
+    ListWhatWasTaken(LeaveRecords records, Transcript transcript) {
+        this.records = records;
+        this.transcript = transcript;
+    }
+
+    /** A group, application, primary or mount, and how the run changed it. */
+    public record TakenThing(String what, String state) {}
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        LeaveRecord record = records.of(runId);
+        transcript.note(runId, sentence(record));
+        String taken = Json.write(Map.of("rows", rows(record)));
+        execution.setVariable("taken", SpinValues.jsonValue(taken).create());
+    }
+
+    /** This step runs only after an abandoned leave, so the node has not left. */
+    private static String sentence(LeaveRecord record) {
+        return rows(record).isEmpty()
+                ? "%s has not left, and nothing was taken from it".formatted(record.node())
+                : "%s has not left; taken from it so far: %s".formatted(record.node(), summary(record));
+    }
+
+    public static List<TakenThing> rows(LeaveRecord record) {
+        List<TakenThing> rows = new ArrayList<>();
+        record.groups()
+                .forEach(group -> rows.add(new TakenThing(
+                        "service group " + group.group(),
+                        group.to().isEmpty() ? "taken offline here" : "switched to " + group.to())));
+        record.applications().forEach(name -> rows.add(new TakenThing("application " + name, "halted")));
+        record.primaries().forEach(point -> rows.add(new TakenThing("CFS primary of " + point, "moved away")));
+        record.mounts().forEach(mount -> rows.add(new TakenThing(mount.point(), "unmounted")));
+        return rows;
+    }
+
+    public static List<String> names(LeaveRecord record) {
+        return rows(record).stream().map(TakenThing::what).toList();
+    }
+
+    private static String summary(LeaveRecord record) {
+        return rows(record).stream()
+                .map(row -> "%s (%s)".formatted(row.what(), row.state()))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,95 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import io.quiesce.stacks.vxvm.volumes.Mounts;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** As the last step that restores the node, this one also closes the record and notes everything that is back. */
+@Described(
+        name = "Move primaries back",
+        text = "Makes the node the CFS primary again of the file systems whose primary it was, as the "
+                + "record of the leave has it.",
+        destructive = true,
+        plan = true,
+        needs = "mountFileSystems")
+@Component
+final class MovePrimariesBack implements Step {
+
+    private static final String SKIPPING = "The primaries stay where they are; every node can use the file systems.";
+
+    private final TakenFromNode takenFromNode;
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+
+    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, LeaveSteps steps) {
+        this.takenFromNode = takenFromNode;
+        this.records = records;
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        NodeToRestore taken = takenFromNode.of(context);
+        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
+        if (taken.record().primaries().isEmpty()) {
+            return closeRecord(round, taken);
+        }
+        Reading<Openness> openness = round.readOpenness();
+        if (openness instanceof NotRead<Openness> silent) {
+            return round.unanswered(silent);
+        }
+        for (String mountPoint : taken.record().primaries()) {
+            if (!primary(openness.orElseThrow(), mountPoint).equals(taken.host())) {
+                return round.afterRequest(
+                        new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
+                        "The node could not become CFS primary of " + mountPoint,
+                        "The node is not the CFS primary of %s.".formatted(mountPoint));
+            }
+            round.isBack(ChangeKind.PRIMARY, mountPoint);
+        }
+        return closeRecord(round, taken);
+    }
+
+    private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
+        records.change(round.runId(), record -> record.withLeave(LeaveProgress.BACK));
+        String node = taken.node().node();
+        List<String> things = ListWhatWasTaken.names(taken.record());
+        round.note(
+                things.isEmpty()
+                        ? "Nothing was put back on %s: nothing is on record as taken from it%s"
+                                .formatted(node, offlineGroupsClause(round, taken))
+                        : "%s has back what was taken from it: %s".formatted(node, String.join(", ", things)));
+        return Outcome.done();
+    }
+
+    /** Names the groups that could run on the node but are offline, since no record lists them after a crash. */
+    private String offlineGroupsClause(NodeRound round, NodeToRestore taken) {
+        List<ServiceGroup> all =
+                round.readServiceGroups().asOptional().map(Vcs::groups).orElse(List.of());
+        List<String> groups = all.stream()
+                .filter(group -> group.mayRunOn(taken.host()) && group.isOffline(taken.host()))
+                .map(ServiceGroup::name)
+                .sorted()
+                .toList();
+        return groups.isEmpty() ? "" : "; offline there: " + String.join(", ", groups);
+    }
+
+    private static String primary(Openness openness, String mountPoint) {
+        return openness.mountAt(mountPoint).map(ClusterMount::primary).orElse("");
+    }
+}

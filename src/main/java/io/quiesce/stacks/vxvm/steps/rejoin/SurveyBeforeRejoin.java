@@ -1,0 +1,116 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.JoinFindings;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.ShownPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for rejoin",
+        keywords = {"survey", "plan"},
+        text = "Checks the node and every member without changing anything, and makes the plan from "
+                + "what earlier runs took from the node.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeRejoin implements PlanSurvey {
+
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+
+    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, ApprovedPlan plans, HostCheck hosts) {
+        this.changes = changes;
+        this.undone = undone;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedRejoin> plan() {
+        return SurveyedRejoin.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        String node = lease.setting("node");
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        undone.close(context, looks);
+        Optional<DatedLeaveRecord> lastLeave = changes.pending(cluster.name(), node);
+        RejoinPlan plan = plan(cluster, node, looks, lastLeave);
+        List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
+        List<String> answering = looks.values().stream()
+                .flatMap(look -> look.asOptional().stream())
+                .map(Member::node)
+                .toList();
+        List<String> halted =
+                lastLeave.map(last -> last.record().applications()).orElse(List.of());
+        Map<String, String> lines = Applications.lines(cluster, halted, Application::start);
+        SurveyedRejoin surveyed = new SurveyedRejoin(
+                plan,
+                hosts.addTo(findings, context, answering, List.of(), lines),
+                lastLeave.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY));
+        ShownPlan shown = plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    private static RejoinPlan plan(
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, Optional<DatedLeaveRecord> lastLeave) {
+        Optional<Member> own = Optional.ofNullable(looks.get(node)).flatMap(Reading::asOptional);
+        List<Member> others = Member.joinedAmong(looks).values().stream()
+                .filter(member -> !member.node().equals(node))
+                .toList();
+        return new RejoinPlan(
+                cluster.name(),
+                node,
+                own.map(Member::host).orElse(""),
+                own.map(member -> Actor.forJoin(member, others)).orElse(Actor.UNCLEAR),
+                cvmGroup(own, others),
+                others.stream().map(Member::node).toList(),
+                own.map(member -> member.membership().reason()).orElse(""),
+                lastLeave.map(DatedLeaveRecord::run).orElse(""),
+                lastLeave.map(leave -> TimeFormat.text(leave.at())).orElse(""),
+                lastLeave.map(leave -> RejoinPlan.undoing(leave.record())).orElse(List.of()));
+    }
+
+    private static String cvmGroup(Optional<Member> own, List<Member> others) {
+        return Stream.concat(own.stream(), others.stream())
+                .flatMap(member -> member.cvmGroup().stream())
+                .map(ServiceGroup::name)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,5 @@
+/** The steps that bring a node back into the cluster, with its mounts and service groups. */
+@NullMarked
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
+
+/** The open changes that a leave makes on a node. A rejoin puts each of them back. */
+public enum ChangeKind {
+    GROUP("vxvm-group"),
+    APPLICATION(OpenChange.APPLICATION),
+    PRIMARY("vxvm-primary"),
+    MOUNT("vxvm-mount"),
+    /** Has no name. */
+    MEMBERSHIP("vxvm-membership"),
+    /** Has no name. It stands for all mirrors on the disks that the node exports. */
+    MIRRORS("vxvm-mirrors");
+
+    private final String id;
+
+    ChangeKind(String id) {
+        this.id = id;
+    }
+
+    String id() {
+        return id;
+    }
+
+    OpenChange on(String node, String name, String phrase) {
+        return OpenChange.of(node, id, name, phrase).repairedBy(new Remedy(SurveyedRejoin.REJOIN, node));
+    }
+}

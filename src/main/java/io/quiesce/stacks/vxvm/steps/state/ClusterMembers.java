@@ -1,0 +1,64 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.probes.MemberProbe;
+import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
+import io.quiesce.stacks.vxvm.volumes.Mounts;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
+public record ClusterMembers(StepContext context) {
+
+    /** All nodes of the inventory, by name. */
+    public Map<String, Reading<Member>> probeAll() {
+        Cluster cluster = context.cluster();
+        return probeEach(cluster.name(), cluster.nodeNames());
+    }
+
+    public Reading<Member> probe(Target node) {
+        return Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+    }
+
+    /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
+    public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes) {
+        return probeEach(cluster, nodes, new MemberProbe(context.runner())::read);
+    }
+
+    public Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes) {
+        return probeEach(cluster, nodes, new MemberProbe(context.runner())::membership);
+    }
+
+    /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
+    public Map<String, Map<String, Long>> recoveredBlocks(String cluster, Collection<String> nodes) {
+        Map<String, Map<String, Long>> counts = new TreeMap<>();
+        probeEach(cluster, nodes, new RecoveredBlocks(context.runner())::read)
+                .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
+        return counts;
+    }
+
+    /** Asks each node whether it has a cluster file system mounted at {@code point}. */
+    public Map<String, Reading<Boolean>> mounted(String cluster, Collection<String> nodes, String point) {
+        return probeEach(cluster, nodes, target -> new Mounts(context.runner()).isMounted(target, point));
+    }
+
+    private <T> Map<String, Reading<T>> probeEach(
+            String cluster, Collection<String> nodes, Function<Target, Reading<T>> probe) {
+        Map<String, Reading<T>> readings = new TreeMap<>();
+        if (!nodes.isEmpty()) {
+            List<Target> targets = Target.listOf(cluster, nodes);
+            context.fanOut()
+                    .over(targets, target -> Reading.readable(() -> probe.apply(target)))
+                    .forEach((target, reading) -> readings.put(target.node(), reading));
+        }
+        return readings;
+    }
+}

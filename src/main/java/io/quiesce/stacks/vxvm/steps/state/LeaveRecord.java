@@ -1,0 +1,129 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The changes that a run made for a leave, and the progress of that leave. The rejoin undoes these changes.
+ *
+ * @param node the node, by its name in the inventory
+ * @param groups service groups that were asked to leave the node, in this order
+ * @param applications the inventory's applications that were halted, in this order
+ * @param mounts the mounts that the run unmounted without VCS, in this order
+ * @param primaries mount points whose CFS primary was moved away from the node
+ * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
+ * @param mirrors the plexes that were current before the leave, and must be so again after the rejoin
+ * @param listed whether its changes were entered as open changes; false in records of earlier releases
+ */
+public record LeaveRecord(
+        String node,
+        List<GroupMove> groups,
+        List<String> applications,
+        List<ClusterMount> mounts,
+        List<String> primaries,
+        LeaveProgress leave,
+        Map<String, Map<String, Long>> recovered,
+        List<String> mirrors,
+        boolean listed) {
+
+    public static final LeaveRecord EMPTY = new LeaveRecord(
+            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of(), false);
+
+    public LeaveRecord {
+        groups = List.copyOf(groups);
+        applications = List.copyOf(applications);
+        mounts = List.copyOf(mounts);
+        primaries = List.copyOf(primaries);
+        recovered = recovered == null ? Map.of() : Map.copyOf(recovered);
+        mirrors = mirrors == null ? List.of() : List.copyOf(mirrors);
+    }
+
+    public LeaveRecord withNode(String name) {
+        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withGroup(GroupMove group) {
+        return new LeaveRecord(
+                node, added(groups, group), applications, mounts, primaries, leave, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withApplication(String name) {
+        return new LeaveRecord(
+                node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withMount(ClusterMount mount) {
+        return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
+                ? this
+                : new LeaveRecord(
+                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withPrimary(String point) {
+        return new LeaveRecord(
+                node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withLeave(LeaveProgress now) {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors, listed);
+    }
+
+    public LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors, listed);
+    }
+
+    public LeaveRecord withMirrors(List<String> plexes) {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes, listed);
+    }
+
+    LeaveRecord asListed() {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, mirrors, true);
+    }
+
+    /** Adds the changes of a later leave of the same node, and takes over its progress. */
+    LeaveRecord followedBy(LeaveRecord later) {
+        LeaveRecord all = withNode(later.node.isEmpty() ? node : later.node)
+                .withLeave(later.leave)
+                .withMirrors(Stream.concat(mirrors.stream(), later.mirrors.stream())
+                        .distinct()
+                        .toList());
+        for (GroupMove group : later.groups) {
+            all = all.withGroup(group);
+        }
+        for (String application : later.applications) {
+            all = all.withApplication(application);
+        }
+        for (ClusterMount mount : later.mounts) {
+            all = all.withMount(mount);
+        }
+        for (String point : later.primaries) {
+            all = all.withPrimary(point);
+        }
+        return all;
+    }
+
+    /** Whether this run may have made the node leave. */
+    @JsonIgnore
+    public boolean isPastReturn() {
+        return leave != LeaveProgress.NOT_ASKED && leave != LeaveProgress.BACK;
+    }
+
+    private static <T> List<T> added(List<T> list, T one) {
+        return list.contains(one)
+                ? list
+                : Stream.concat(list.stream(), Stream.of(one)).toList();
+    }
+
+    /** Groups, mounts and applications are put back in the reverse of the order in which they were taken. */
+    public static <T> List<T> lastFirst(List<T> list) {
+        List<T> reversed = new ArrayList<>(list);
+        Collections.reverse(reversed);
+        return reversed;
+    }
+}

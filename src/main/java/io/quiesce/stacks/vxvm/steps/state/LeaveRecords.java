@@ -1,0 +1,93 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.NeededRuns;
+import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Stores and loads the {@link LeaveRecord} of each run. */
+@Component
+public final class LeaveRecords implements NeededRuns {
+
+    /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
+    private static final int LOOKED_AT = 200;
+
+    private final RunMemos rows;
+    private final RecordPerRun<LeaveRecord> records;
+
+    /** A run's record and the time at which it was created. */
+    public record DatedLeaveRecord(String run, Instant at, LeaveRecord record) {}
+
+    public LeaveRecords(RunMemos rows, Leases leases) {
+        this.rows = rows;
+        this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
+    }
+
+    public LeaveRecord of(String runId) {
+        return records.of(runId);
+    }
+
+    /** Returns what the run puts back: what its plan lists of earlier runs, and what it has taken itself. */
+    public LeaveRecord toUndo(StepContext context) {
+        if (!Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
+            return context.approvedPlan(SurveyedLeave.class).earlier().followedBy(of(context.runId()));
+        }
+        SurveyedRejoin rejoin = context.approvedPlan(SurveyedRejoin.class);
+        if (rejoin.taken() != null) {
+            return rejoin.taken();
+        }
+        return rejoin.plan().leaveRun().isEmpty()
+                ? LeaveRecord.EMPTY
+                : of(rejoin.plan().leaveRun());
+    }
+
+    public void change(String runId, UnaryOperator<LeaveRecord> change) {
+        records.change(runId, change);
+    }
+
+    /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
+    public Optional<DatedLeaveRecord> lastLeave(String cluster, String node) {
+        return Optional.ofNullable(lastByNode(latest(cluster)).get(node))
+                .filter(dated -> dated.record().isPastReturn());
+    }
+
+    /** Protects each node's last leave or rejoin from deletion, because the next rejoin reads that run's record. */
+    @Override
+    public Set<String> now() {
+        return rows.clusters(MemoKind.LEAVE).stream()
+                .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
+                .map(DatedLeaveRecord::run)
+                .collect(Collectors.toSet());
+    }
+
+    private List<DatedLeaveRecord> latest(String cluster) {
+        return rows.latest(MemoKind.LEAVE, cluster, LOOKED_AT).stream()
+                .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), records.read(row.body())))
+                .toList();
+    }
+
+    /**
+     * Maps each node to the last run that asked it to leave or brought it back.
+     *
+     * @param all the records, newest first
+     */
+    static Map<String, DatedLeaveRecord> lastByNode(List<DatedLeaveRecord> all) {
+        Map<String, DatedLeaveRecord> last = new HashMap<>();
+        all.stream()
+                .filter(dated -> dated.record().leave() != LeaveProgress.NOT_ASKED)
+                .forEach(dated -> last.putIfAbsent(dated.record().node(), dated));
+        return last;
+    }
+}

@@ -1,0 +1,134 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Application;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.run.execution.SentChanges;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Pauses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The polling, timeouts and failure reports that the VxVM steps share. */
+@Component
+public final class LeaveSteps {
+
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+    private final Decisions decisions;
+    private final VxvmSettings settings;
+    private final Drains drains;
+    private final Transcript transcript;
+    private final SentChanges changes;
+    private final MayStop mayStop;
+    private final NodeChanges nodeChanges;
+
+    public LeaveSteps(
+            Decisions decisions,
+            VxvmSettings settings,
+            Drains drains,
+            Transcript transcript,
+            SentChanges changes,
+            MayStop mayStop,
+            NodeChanges nodeChanges) {
+        this.decisions = decisions;
+        this.settings = settings;
+        this.drains = drains;
+        this.transcript = transcript;
+        this.changes = changes;
+        this.mayStop = mayStop;
+        this.nodeChanges = nodeChanges;
+    }
+
+    public NodeRound round(Step step, StepContext context, Target node) {
+        return new NodeRound(this, step.name(), context, node, null);
+    }
+
+    public NodeChanges nodeChanges() {
+        return nodeChanges;
+    }
+
+    MayStop mayStop() {
+        return mayStop;
+    }
+
+    SentChanges changes() {
+        return changes;
+    }
+
+    ApplicationChange change(ApplicationChange.Verb verb, Application application, StepContext context) {
+        return new ApplicationChange(verb, application, settings.doneWithin(), context, changes);
+    }
+
+    /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
+    public static Duration drainLimit(StepContext context) {
+        return Duration.parse(context.inputs().getOrDefault("drainLimit", "PT30M"));
+    }
+
+    /** Looks again after a while; no thread waits meanwhile. */
+    public Outcome again(StepContext context) {
+        return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+    }
+
+    /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
+    Optional<Duration> overdueWait(StepContext context) {
+        Instant requested = transcript
+                .lastRequest(context.runId(), context.step(), context.since())
+                .orElse(context.since());
+        Duration waited = Duration.between(requested, context.now());
+        return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
+    }
+
+    /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
+    public void recordWait(StepContext context, LeavePlan plan, List<String> reasons) {
+        List<DrainRow> rows = reasons.stream()
+                .map(reason -> new DrainRow(reason, plan.node(), "waits"))
+                .toList();
+        drains.keep(context, "leave", "reasons", rows);
+    }
+
+    /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */
+    public static boolean isOffTheNetwork(Reading<?> look) {
+        return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
+    }
+
+    /** Returns the holders that two people agreed to cut off in this run. */
+    AgreedUse agreedUse(String runId) {
+        return AgreedUse.of(decisions.of(runId));
+    }
+
+    public static String sentence(String why) {
+        return why.endsWith(".") ? why : why + ".";
+    }
+
+    /**
+     * Returns the reason if the program refused the request, or a permanent error prevented sending it. A lost
+     * connection or a timeout is not a refusal: the caller probes for the result.
+     */
+    public static Optional<String> refusal(Reading<ActReceipt> asked) {
+        if (asked instanceof NotRead<ActReceipt> unread) {
+            return unread.result() instanceof CommandResult.NotStarted && !unread.isSilence()
+                    ? Optional.of(unread.why())
+                    : Optional.empty();
+        }
+        ActReceipt answer = asked.orElseThrow();
+        String reason = answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine();
+        return answer.accepted() ? Optional.empty() : Optional.of(reason);
+    }
+}

@@ -1,0 +1,46 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.HeldVolume;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Words the plan of a leave or a rejoin for its approver. */
+public final class LeaveWording {
+
+    private LeaveWording() {}
+
+    public static PlanView view(Lease lease, SurveyedLeave surveyed, Reading<Openness> openness) {
+        LeavePlan plan = surveyed.plan();
+        String title =
+                (surveyed.reboots() ? "reboot %s of %s" : "take %s out of %s").formatted(plan.node(), plan.cluster());
+        return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts()), surveyed.findings())
+                .withOthers("While %s %s, no node can use the shared disks. That usually takes seconds."
+                        .formatted(plan.node(), surveyed.reboots() ? "leaves or joins" : "leaves"))
+                .withVolumes(volumes(openness));
+    }
+
+    public static PlanView view(Lease lease, SurveyedRejoin surveyed) {
+        RejoinPlan plan = surveyed.plan();
+        String title = "bring %s back into %s".formatted(plan.node(), plan.cluster());
+        return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts()), surveyed.findings())
+                .withOthers(
+                        plan.leaveRun().isEmpty()
+                                ? "No leave of this node is open: nothing is put back."
+                                : "What the run of %s took from the node is put back.".formatted(plan.leftAt()));
+    }
+
+    private static List<HeldVolume> volumes(Reading<Openness> openness) {
+        List<HeldVolume> held = new ArrayList<>();
+        openness.asOptional().ifPresent(seen -> new TreeMap<>(seen.holders())
+                .forEach((volume, holders) -> holders.forEach(holder -> held.add(
+                        new HeldVolume(volume, holder.name(), holder.kind().label())))));
+        return held;
+    }
+}

@@ -1,0 +1,156 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MIRRORS;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MOUNT;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
+
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps the open changes of the nodes. They tell what is still to be put back, and each run's {@link LeaveRecord} tells
+ * how, and in which order. Thread-safe.
+ */
+@Component
+public final class NodeChanges {
+
+    private final LeaveRecords records;
+    private final OpenChanges open;
+
+    NodeChanges(LeaveRecords records, OpenChanges open) {
+        this.records = records;
+        this.open = open;
+    }
+
+    /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
+    public void take(StepContext context, UnaryOperator<LeaveRecord> change) {
+        String node = context.lease().setting("node");
+        LeaveRecord before = records.of(context.runId());
+        List<OpenChange> fresh = new ArrayList<>(of(change.apply(before).withNode(node)));
+        fresh.removeAll(before.listed() ? of(before) : List.of());
+        fresh.forEach(one -> open.open(context, one));
+        records.change(
+                context.runId(), record -> change.apply(record).withNode(node).asListed());
+    }
+
+    public void takeMirrors(StepContext context, String node) {
+        open.open(context, MIRRORS.on(node, "", "the mirrors on its disks are detached or out of date"));
+    }
+
+    /** Closes a change that this step has seen undone. */
+    public void close(StepContext context, String node, ChangeKind kind, String name) {
+        open.close(context, node, kind.id(), name);
+    }
+
+    /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
+    public void closeIfJoined(StepContext context, Membership now) {
+        LeaveRecord record = records.of(context.runId());
+        // the rejoin after a run of an earlier release has only this record to go by
+        if (now.isMember() && record.leave() == LeaveProgress.OUT && record.listed()) {
+            close(context, record.node(), MEMBERSHIP, "");
+            records.change(context.runId(), before -> before.withLeave(LeaveProgress.BACK));
+        }
+    }
+
+    /** Adds the applications that the run has halted just before the reboot, because somebody had started them. */
+    public LeaveRecord withLateHalts(String cluster, String runId, LeaveRecord record) {
+        LeaveRecord all = record;
+        for (OpenChanges.Entry entry : open.entries(cluster)) {
+            OpenChange change = entry.change();
+            if (entry.runId().equals(runId)
+                    && change.is(APPLICATION.id())
+                    && change.node().equals(record.node())) {
+                all = all.withApplication(change.name());
+            }
+        }
+        return all;
+    }
+
+    /** Returns the names of the node's open changes of this kind. */
+    public List<String> names(String cluster, String node, ChangeKind kind) {
+        return open.on(cluster, List.of(node)).stream()
+                .filter(change -> change.is(kind.id()))
+                .map(OpenChange::name)
+                .toList();
+    }
+
+    /**
+     * Returns what runs have taken from the node and nobody has put back, with the last of these runs. Its progress is
+     * {@code OUT} if one of them has taken the node out of the cluster.
+     */
+    public Optional<DatedLeaveRecord> pending(String cluster, String node) {
+        Optional<DatedLeaveRecord> all =
+                records.lastLeave(cluster, node).filter(last -> !last.record().listed());
+        List<OpenChanges.Entry> entries = open.entries(cluster).stream()
+                .filter(entry -> entry.change().node().equals(node))
+                .toList();
+        Map<String, Instant> runs = new LinkedHashMap<>();
+        LeaveRecord.lastFirst(entries).forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
+        LeaveRecord taken = all.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY);
+        boolean isOut = all.isPresent() || !names(cluster, node, MEMBERSHIP).isEmpty();
+        for (Map.Entry<String, Instant> run : runs.entrySet()) {
+            LeaveRecord record = records.of(run.getKey());
+            if (record.node().equals(node)) {
+                taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, run.getKey(), record)))
+                        .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
+                all = Optional.of(new DatedLeaveRecord(run.getKey(), run.getValue(), taken));
+            }
+        }
+        return all;
+    }
+
+    private LeaveRecord stillOpen(String cluster, LeaveRecord record) {
+        return new LeaveRecord(
+                record.node(),
+                stillOpen(cluster, record.node(), GROUP, record.groups(), GroupMove::group),
+                stillOpen(cluster, record.node(), APPLICATION, record.applications(), name -> name),
+                stillOpen(cluster, record.node(), MOUNT, record.mounts(), ClusterMount::point),
+                stillOpen(cluster, record.node(), PRIMARY, record.primaries(), point -> point),
+                record.leave(),
+                Map.of(),
+                record.mirrors(),
+                true);
+    }
+
+    private <T> List<T> stillOpen(
+            String cluster, String node, ChangeKind kind, List<T> things, Function<T, String> name) {
+        List<String> names = names(cluster, node, kind);
+        return things.stream()
+                .filter(thing -> names.contains(name.apply(thing)))
+                .toList();
+    }
+
+    private static List<OpenChange> of(LeaveRecord record) {
+        String node = record.node();
+        List<OpenChange> changes = new ArrayList<>();
+        for (GroupMove move : record.groups()) {
+            String state = move.to().isEmpty() ? "offline" : "switched to " + move.to();
+            changes.add(GROUP.on(node, move.group(), "the service group %s is %s".formatted(move.group(), state)));
+        }
+        record.applications().forEach(name -> changes.add(APPLICATION.on(node, name, name + " is stopped")));
+        record.primaries()
+                .forEach(point -> changes.add(PRIMARY.on(node, point, "another node is the CFS primary of " + point)));
+        record.mounts().forEach(mount -> changes.add(MOUNT.on(node, mount.point(), mount.point() + " is unmounted")));
+        if (record.isPastReturn()) {
+            changes.add(MEMBERSHIP.on(node, "", "the node is out of the cluster"));
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,209 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Application;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.probes.MemberProbe;
+import io.quiesce.stacks.vxvm.probes.OpenVolumes;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.applications.ApplicationChange.Progress;
+import io.quiesce.steps.applications.ApplicationChange.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One round of a step that works on a node. Probes the node, makes the outcomes that can end the round, and records
+ * each failure. Unparseable output yields "not read" instead of an exception.
+ */
+public record NodeRound(
+        LeaveSteps steps, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
+
+    /** Returns a copy whose failures tell the operator what a skip means. */
+    public NodeRound skippedBy(String meaning) {
+        return new NodeRound(steps, step, context, node, meaning);
+    }
+
+    /** Returns a copy for another node of the same cluster. */
+    public NodeRound on(String otherNode) {
+        return new NodeRound(steps, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
+    }
+
+    public String runId() {
+        return context.runId();
+    }
+
+    public CommandRunner runner() {
+        return context.runner();
+    }
+
+    /** Like {@link #runner}, for requests: a retry waits for a copy that still runs, and starts no second one. */
+    public CommandRunner requests() {
+        return steps.changes().runner(context);
+    }
+
+    public void note(String text) {
+        context.note(text);
+    }
+
+    public ClusterMembers members() {
+        return new ClusterMembers(context);
+    }
+
+    public Reading<Member> readMember() {
+        return members().probe(node);
+    }
+
+    public Reading<Membership> readMembership() {
+        return Reading.readable(() -> new MemberProbe(runner()).membership(node));
+    }
+
+    /** VCS must be running on the node. */
+    public Reading<Vcs> readServiceGroups() {
+        return Reading.readable(() -> new MemberProbe(runner()).groups(node));
+    }
+
+    public Reading<Openness> readOpenness() {
+        return Reading.readable(() -> new OpenVolumes(runner()).read(node));
+    }
+
+    /** Records and opens a change of the run's node, before it is sent. */
+    public void take(UnaryOperator<LeaveRecord> change) {
+        steps.nodeChanges().take(context, change);
+    }
+
+    /** Closes an open change of the node that this round has seen undone. */
+    public void isBack(ChangeKind kind, String name) {
+        steps.nodeChanges().close(context, node.node(), kind, name);
+    }
+
+    /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
+    public Optional<Outcome> unlessItMayStop() {
+        return steps.mayStop()
+                .ask(context, step, List.of(node))
+                .map(no -> no instanceof Outcome.Failed failed
+                        ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
+                        : no);
+    }
+
+    /**
+     * Halts or starts an application on the node. Empty once that is done.
+     *
+     * @param beforeSending runs only if the command is needed
+     */
+    public Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
+        ApplicationChange change = steps.change(verb, application, context);
+        Progress progress = change.check(node);
+        if (progress.state() == State.DUE) {
+            Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? unlessItMayStop() : Optional.empty();
+            if (no.isPresent()) {
+                return no;
+            }
+            beforeSending.run();
+            progress = change.send(node);
+        }
+        return switch (progress.state()) {
+            case DONE -> Optional.empty();
+            case DUE, PENDING -> Optional.of(steps.again(context));
+            case UNANSWERED -> Optional.of(disturbed(progress.reason(), LeaveSteps.sentence(progress.problem())));
+            case FAILED -> Optional.of(failed(progress.reason(), LeaveSteps.sentence(progress.problem())));
+        };
+    }
+
+    /**
+     * Halts the record's applications that somebody has started since; empty if none runs. A retry of a later step does
+     * not return to the first halt.
+     */
+    public Optional<Outcome> haltAgain(LeaveRecord record) {
+        return context.cluster().applications().stream()
+                .filter(application -> record.applications().contains(application.name()))
+                .flatMap(application -> change(ApplicationChange.Verb.HALT, application, () -> {}).stream())
+                .findFirst();
+    }
+
+    /** Sends a change whose end {@link #awaitEnd} can follow. */
+    public Reading<ActReceipt> send(Command change) {
+        return ActReceipt.from(steps.changes().send(context, node, change));
+    }
+
+    /**
+     * Waits for a change that this run has sent. Empty if it was not sent, or has ended with an exit code.
+     *
+     * @param label names the change at the beginning of a sentence
+     */
+    public Optional<Outcome> awaitEnd(Command change, String label) {
+        return steps.changes()
+                .latest(context, node, change)
+                .filter(sent -> sent.mayStillRun() || sent.isLost())
+                .map(sent -> sent.isLost()
+                        ? failed(CONNECTION_LOST, label + " ended without an exit code, so its effect is unknown.")
+                        : againOrFailed(label + " has not ended."));
+    }
+
+    /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
+    public Outcome afterRequest(Reading<ActReceipt> answer, String ifRefused, String ifOverdue) {
+        Optional<String> refusal = LeaveSteps.refusal(answer);
+        return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
+    }
+
+    /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
+    public Outcome againOrFailed(String ifOverdue) {
+        Optional<Duration> waited = steps.overdueWait(context);
+        return waited.isEmpty()
+                ? steps.again(context)
+                : failed(TIMED_OUT, "%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
+    }
+
+    /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
+    public Outcome againWithin(Duration limit, FailureReason reason, String ifOverdue) {
+        return context.waited().compareTo(limit) < 0 ? steps.again(context) : failed(reason, ifOverdue);
+    }
+
+    public Outcome refused(String text, String refusal) {
+        return failed(REQUEST_REFUSED, text + ": " + LeaveSteps.sentence(refusal));
+    }
+
+    /** Fails the step, so that the operator decides how to go on. */
+    public Outcome failed(FailureReason reason, String text) {
+        return Outcome.failed(failure(reason, text));
+    }
+
+    public Outcome unanswered(NotRead<?> reading) {
+        return disturbed(NO_ANSWER, LeaveSteps.sentence(reading.why()));
+    }
+
+    /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
+    public Outcome disturbed(FailureReason reason, String text) {
+        return Outcome.disturbed(failure(reason, text));
+    }
+
+    public AgreedUse agreedUse() {
+        return steps.agreedUse(runId());
+    }
+
+    private Failure failure(FailureReason reason, String text) {
+
+        Failure failure = Failure.of(reason, step, text).onNodes(List.of(node.node()));
+        return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
+    }
+}

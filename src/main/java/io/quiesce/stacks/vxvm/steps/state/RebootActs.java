@@ -1,0 +1,30 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.GabClients;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes what a reboot does after the leave, in the order in which it runs. All of it follows from the leave. */
+final class RebootActs {
+
+    private RebootActs() {}
+
+    static List<PlannedAct> before(LeavePlan plan) {
+        String node = plan.node();
+        List<PlannedAct> acts = new ArrayList<>();
+        if (plan.actor() == Actor.VCS) {
+            acts.add(new PlannedAct(node, "stop VCS: " + GabClients.STOP_VCS));
+        }
+        acts.add(new PlannedAct(node, "stop CFS if it runs: " + GabClients.STOP_CFS));
+        acts.add(new PlannedAct(node, "verify that GAB ports f, h, u, v and w are closed").ofKind(StepKind.check));
+        return acts;
+    }
+
+    static List<PlannedAct> after(LeavePlan plan, LeaveRecord earlier) {
+        return RejoinPlan.afterReboot(plan, earlier).acts();
+    }
+}

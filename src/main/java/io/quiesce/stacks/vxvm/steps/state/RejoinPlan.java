@@ -1,0 +1,141 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.StackPlan;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.PrimaryMove;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.support.StepFailureReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The plan for bringing a node back into its cluster.
+ *
+ * @param host the node's host name, as CVM and VCS know it; empty if the node could not be read
+ * @param actor the software that receives the join request
+ * @param cvmGroup the CVM service group; empty without VCS
+ * @param members the other current members, by their names in the inventory
+ * @param reasonBefore the reason that {@code nodestate} printed for the last leave
+ * @param leaveRun the run by which the node left; empty if there is no record of one
+ * @param leftAt when that run's record was created, formatted for display; empty without a record
+ * @param back a description of each action that restores the node, in order; the {@link LeaveRecord} has the details
+ */
+public record RejoinPlan(
+        String cluster,
+        String node,
+        String host,
+        Actor actor,
+        String cvmGroup,
+        List<String> members,
+        String reasonBefore,
+        String leaveRun,
+        String leftAt,
+        List<String> back)
+        implements StackPlan {
+
+    public RejoinPlan {
+        members = List.copyOf(members);
+        back = List.copyOf(back);
+    }
+
+    /** Returns the approved plan of a rejoin, or the one that follows from the approved plan of a reboot. */
+    public static RejoinPlan approved(StepContext context) {
+        if (Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
+            return context.approvedPlan(SurveyedRejoin.class).plan();
+        }
+        SurveyedLeave leave = context.approvedPlan(SurveyedLeave.class);
+        if (!leave.reboots()) {
+            throw ApprovedPlan.refusal(StepFailureReason.NOT_IN_PLAN, "The approved plan has no rejoin.");
+        }
+        return afterReboot(leave.plan(), leave.earlier());
+    }
+
+    /** Returns the plan that undoes this leave and what earlier runs took, once the node has left cleanly. */
+    static RejoinPlan afterReboot(LeavePlan leave, LeaveRecord earlier) {
+        LeaveRecord taken = new LeaveRecord(
+                leave.node(),
+                leave.moves().stream()
+                        .map(move -> move.mounts() ? move.withoutSwitch() : move)
+                        .toList(),
+                leave.applications(),
+                leave.mounts(),
+                leave.primaries().stream().map(PrimaryMove::point).toList(),
+                LeaveProgress.OUT,
+                Map.of(),
+                leave.mirrors(),
+                false);
+        return new RejoinPlan(
+                leave.cluster(),
+                leave.node(),
+                leave.host(),
+                leave.actor(),
+                leave.cvmGroup(),
+                leave.survivors(),
+                Membership.USER_INITIATED_STOP,
+                "",
+                "",
+                undoing(earlier.followedBy(taken)));
+    }
+
+    public Target target() {
+        return new Target(cluster, node);
+    }
+
+    /** SHA-256 over everything in the plan but {@code leftAt}, which follows from the run; in lower-case hexadecimal. */
+    @Override
+    public String hash() {
+        return new Canonical("quiesce vxvm rejoin plan 1")
+                .add(cluster)
+                .add(node)
+                .add(host)
+                .add(actor.name())
+                .add(cvmGroup)
+                .list("members", members)
+                .add(reasonBefore)
+                .add(leaveRun)
+                .list("back", back)
+                .sha256();
+    }
+
+    /** Returns the plan as rows, in the order in which they run. */
+    @Override
+    public List<PlannedAct> acts() {
+        String how = actor == Actor.VCS ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
+        Stream<PlannedAct> joining = Stream.of(
+                new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait),
+                new PlannedAct(node, "join the cluster" + how));
+        PlannedAct resync = new PlannedAct(node, "wait until no volume is resynchronising").ofKind(StepKind.wait);
+        return Stream.of(joining, back.stream().map(text -> new PlannedAct(node, text)), Stream.of(resync))
+                .flatMap(acts -> acts)
+                .toList();
+    }
+
+    /** Returns the texts for {@link #back}. They are part of the hash. */
+    public static List<String> undoing(LeaveRecord record) {
+        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
+        List<String> texts = new ArrayList<>();
+        groups.stream().filter(GroupMove::mounts).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.mounts()).forEach(mount -> texts.add("mount " + mount.point()));
+        groups.stream().filter(move -> !move.mounts()).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.applications()).forEach(name -> texts.add("start " + name));
+        record.primaries().forEach(point -> texts.add("become CFS primary of " + point + " again"));
+        return texts;
+    }
+
+    private static String bringingBack(GroupMove move) {
+        return move.to().isEmpty()
+                ? "bring the service group %s online".formatted(move.group())
+                : "switch the service group %s back from %s".formatted(move.group(), move.to());
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.RemainingCode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The result of the survey before a leave.
+ *
+ * @param reboots whether the run goes on to reboot the node and bring it back; false in plans of earlier releases
+ * @param earlier what earlier runs took from the node, which a reboot puts back too. Its progress is {@code OUT} if the
+ *     node has left already
+ */
+public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier)
+        implements Surveyed.WithPlan {
+
+    public static final String REBOOT = "vxvm-reboot-node";
+
+    public SurveyedLeave {
+        findings = List.copyOf(findings);
+        earlier = earlier == null ? LeaveRecord.EMPTY : earlier;
+    }
+
+    public boolean detachesMirrors() {
+        return findings.stream()
+                .anyMatch(finding -> RemainingCode.MIRROR_GOES.id().equals(finding.code()));
+    }
+
+    /** Whether the run finishes the reboot of a node that an earlier run took out of the cluster. */
+    public boolean resumes() {
+        return earlier.leave() == LeaveProgress.OUT;
+    }
+
+    @Override
+    public String hash() {
+        if (!reboots) {
+            return plan.hash();
+        }
+        Canonical text = new Canonical(plan.hash()).add("reboots");
+        // nothing is added without earlier changes, so a plan of an earlier release keeps its hash
+        RejoinPlan.undoing(earlier).forEach(text::add);
+        return (resumes() ? text.add("resumes") : text).sha256();
+    }
+
+    @Override
+    public List<PlannedAct> acts() {
+        return reboots
+                ? Stream.of(
+                                resumes() ? plan.haltingActs() : plan.acts(),
+                                RebootActs.before(plan),
+                                RebootActs.after(plan, earlier))
+                        .flatMap(List::stream)
+                        .toList()
+                : plan.acts();
+    }
+
+    @Override
+    public int actsAfterReboot() {
+        return reboots ? RebootActs.after(plan, earlier).size() : 0;
+    }
+}

@@ -1,0 +1,96 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MIRRORS;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MOUNT;
+import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.probes.OpenVolumes;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Layout;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Closes the open changes that the hosts show as undone, whoever undid them. Thread-safe. */
+@Component
+public final class UndoneChanges {
+
+    private final NodeChanges changes;
+
+    UndoneChanges(NodeChanges changes) {
+        this.changes = changes;
+    }
+
+    /** @param looks fresh probe results; a node without one keeps its changes */
+    public void close(StepContext context, Map<String, Reading<Member>> looks) {
+        Layout layout = Member.layoutOf(Member.joinedAmong(looks).values());
+        for (Member member : Member.answeredAmong(looks).values()) {
+            Target node = new Target(context.cluster().name(), member.node());
+            close(context, node, APPLICATION, name -> runsOrIsGone(context, node, name));
+            member.vcs().ifPresent(vcs -> close(context, node, GROUP, name -> isBackOrGone(vcs, name, member.host())));
+            if (member.membership().isMember()
+                    && member.membership().isQuiet()
+                    && member.cvmGroup()
+                            .filter(cvm -> cvm.isMoving(member.host()))
+                            .isEmpty()) {
+                close(context, node, MIRRORS, any -> areMirrorsCurrent(node, layout));
+                close(context, node, MEMBERSHIP, any -> true);
+                closeMounts(context, node, member.host());
+            }
+        }
+    }
+
+    private void close(StepContext context, Target node, ChangeKind kind, Predicate<String> isUndone) {
+        changes.names(node.cluster(), node.node(), kind).stream()
+                .filter(isUndone)
+                .forEach(name -> changes.close(context, node.node(), kind, name));
+    }
+
+    private static boolean runsOrIsGone(StepContext context, Target node, String name) {
+        return context.cluster().applications().stream()
+                .filter(application -> application.name().equals(name) && application.mayRunOn(node.node()))
+                .allMatch(application -> new Applications(context.runner())
+                        .runs(node, application)
+                        .asOptional()
+                        .orElse(false));
+    }
+
+    private static boolean isBackOrGone(Vcs vcs, String name, String host) {
+        return vcs.group(name)
+                .map(group -> group.isOnline(host) || !group.mayRunOn(host))
+                .orElse(true);
+    }
+
+    private boolean areMirrorsCurrent(Target node, Layout layout) {
+        List<String> awaited = changes.pending(node.cluster(), node.node())
+                .map(pending -> pending.record().mirrors())
+                .orElse(List.of());
+        return !layout.plexes().isEmpty()
+                && layout.stalePlexes().stream().noneMatch(plex -> awaited.contains(plex.key()));
+    }
+
+    private void closeMounts(StepContext context, Target node, String host) {
+        if (Stream.of(MOUNT, PRIMARY).allMatch(kind -> changes.names(node.cluster(), node.node(), kind)
+                .isEmpty())) {
+            return;
+        }
+        Reading.readable(() -> new OpenVolumes(context.runner()).read(node))
+                .asOptional()
+                .ifPresent(seen -> {
+                    close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
+                    close(context, node, PRIMARY, point -> seen.mountAt(point)
+                            .filter(mount -> mount.primary().equals(host))
+                            .isPresent());
+                });
+    }
+}

@@ -1,0 +1,91 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.DrainRow;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The longer notes and failure texts of the VxVM steps. */
+public final class VxvmStepSentences {
+
+    public static final String IF_HALT_IS_SKIPPED =
+            "What still runs on the node holds its shared volumes; the drain shows it.";
+    public static final String IF_LEAVE_IS_SKIPPED =
+            "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
+    public static final String IF_QUESTION_IS_SKIPPED =
+            "Only this step is left out. The node does not leave until the cluster can spare it.";
+    public static final String BECAME_MASTER =
+            "The node has become the master since the plan was made, and the plan names nobody to hand the role to."
+                    + " A retry does not change that: abandon and start again, or skip.";
+
+    private VxvmStepSentences() {}
+
+    public static String notAsked(List<String> obstacles) {
+        return "The node has not been asked to leave: %s.".formatted(String.join("; ", obstacles));
+    }
+
+    /** Returns a clause saying that the node and the members that answered agree. */
+    public static String agreementClause(Map<String, Reading<Member>> others) {
+        List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
+        return "it says so itself, and so %s %s".formatted(Naming.verb(heard.size(), "does", "do"), Naming.all(heard));
+    }
+
+    public static String notOffline(String name, Vcs vcs) {
+        String states = vcs.group(name).map(group -> group.states().toString()).orElse("not known");
+        return "The service group %s is not offline on the node; its states are %s.".formatted(name, states);
+    }
+
+    public static String nobodyAdmitted(List<DrainRow> rows) {
+        return "No node is admitted while something is recovered or reconfigured: %s."
+                .formatted(
+                        rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
+    }
+
+    public static String allClosed(String node, Openness openness) {
+        String volumes = Naming.counted(openness.volumes().size(), "volume");
+        String groups = Naming.counted(openness.groups(), "shared disk group");
+        return "%s: all %s of %s are closed".formatted(node, volumes, groups);
+    }
+
+    public static String leavesAnyway(String node, String person, List<DrainRow> holders) {
+        return "%s: not all volumes are closed, and %s agreed that it leaves all the same: %s"
+                .formatted(node, person, HeldVolumes.summary(holders));
+    }
+
+    public static String frozen(String group) {
+        return "The service group " + group + " is frozen: VCS brings it online nowhere until a person unfreezes it.";
+    }
+
+    public static String refusedForNothing(Duration quiet) {
+        return ("The members refuse the node because of a recovery, but no volume has been recovered for %s. After a crash of"
+                        + " the master, the mark of an old recovery can be left on the members (Veritas article TECH16284).")
+                .formatted(Durations.text(quiet));
+    }
+
+    public static String nobodyTells(String cluster, Recovery recovery) {
+        return "No member of %s says what has to be resynchronised: %s.".formatted(cluster, silences(recovery));
+    }
+
+    public static String recoveryIsOver(String cluster, Recovery recovery) {
+        return recovery.silentNodes().isEmpty()
+                ? "No volume of %s has to be resynchronised any more".formatted(cluster)
+                : "No member of %s has anything to resynchronise any more; not asked: %s"
+                        .formatted(cluster, silences(recovery));
+    }
+
+    private static String silences(Recovery recovery) {
+        StringJoiner reasons = new StringJoiner("; ");
+        new TreeMap<>(recovery.silentNodes()).forEach((node, reason) -> reasons.add(node + ": " + reason));
+        return reasons.toString();
+    }
+}

@@ -1,0 +1,91 @@
+package io.quiesce.stacks.vxvm.steps.status;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.status.MembershipResults;
+import io.quiesce.stacks.vxvm.status.StorageResults;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.steps.clusterstate.AbsentHosts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check CVM and volumes",
+        keywords = {"status", "state"},
+        text = "For the status runbook. Finds out which nodes are members, and whether shared volumes are detached "
+                + "or being resynchronised. It also reports faulted service groups and open GAB ports.",
+        raisesStepFailed = false)
+@Component
+public final class CheckMembers implements Step {
+
+    public static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
+
+    private final AbsentHosts absent;
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
+    private final Cautions cautions;
+    private final CheckResults results;
+
+    CheckMembers(
+            AbsentHosts absent, NodeChanges changes, UndoneChanges undone, Cautions cautions, CheckResults results) {
+        this.absent = absent;
+        this.changes = changes;
+        this.undone = undone;
+        this.cautions = cautions;
+        this.results = results;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String cluster = context.cluster().name();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeEach(cluster, absent.answering(context));
+        boolean isAnySilent = absent.isAnySilent(context);
+        undone.close(context, looks);
+        Set<String> notPutBack = notPutBack(cluster, looks.keySet());
+        List<CheckResult> found = new ArrayList<>(
+                new MembershipResults(cluster, looks, isAnySilent, notPutBack, SurveyedRejoin.REJOIN).all());
+        found.addAll(new StorageResults(cluster, looks, ASSESS_RECOVERY).all());
+        results.keep(context.runId(), found);
+        clearGabCautions(context, looks);
+        return Outcome.done();
+    }
+
+    private Set<String> notPutBack(String cluster, Set<String> nodes) {
+        return nodes.stream()
+                .filter(node -> changes.pending(cluster, node)
+                        .filter(leave -> !RejoinPlan.undoing(leave.record()).isEmpty())
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    /** The warning is over once the node has closed its ports, is off, or is a member again. */
+    private void clearGabCautions(StepContext context, Map<String, Reading<Member>> looks) {
+        List<String> over = new ArrayList<>(absent.off(context));
+        Member.answeredAmong(looks).forEach((node, member) -> {
+            if (member.membership().isMember() || BeforeReboot.warning(member).isEmpty()) {
+                over.add(node);
+            }
+        });
+        over.forEach(node -> cautions.clear(
+                context.cluster().name(),
+                node,
+                BeforeReboot.TOPIC,
+                context.lease().takenAt()));
+    }
+}

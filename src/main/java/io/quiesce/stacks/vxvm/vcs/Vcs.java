@@ -1,0 +1,53 @@
+package io.quiesce.stacks.vxvm.vcs;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * VCS as one node sees it.
+ *
+ * @param systems the state of each system, such as {@code RUNNING} or {@code LEAVING}
+ * @param groups all service groups
+ * @param troubles resources that wait for an administrator or cannot be taken offline
+ * @param engineShutdown the cluster's attribute {@code EngineShutdown}
+ * @param deporting resources whose {@code CVMDeportOnOffline} is 1
+ */
+public record Vcs(
+        Map<String, String> systems,
+        List<ServiceGroup> groups,
+        List<ResourceTrouble> troubles,
+        String engineShutdown,
+        List<String> deporting) {
+
+    public Vcs {
+        systems = Map.copyOf(systems);
+        groups = List.copyOf(groups);
+        troubles = List.copyOf(troubles);
+        deporting = List.copyOf(deporting);
+    }
+
+    public Optional<ServiceGroup> group(String name) {
+        return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+    }
+
+    /** Returns the service group that holds the CVMCluster resource. */
+    public Optional<ServiceGroup> cvm() {
+        return groups.stream().filter(ServiceGroup::isCvm).findFirst();
+    }
+
+    /** Whether {@code EngineShutdown} lets {@code hastop -local} pass without a prompt. */
+    public boolean allowsLocalStop() {
+        return Set.of("Enable", "DisableClusStop", "PromptClusStop").contains(engineShutdown);
+    }
+
+    /** False for a group that VCS does not know. */
+    public boolean isOffline(String name, String system) {
+        return group(name).filter(group -> group.isOffline(system)).isPresent();
+    }
+
+    public boolean isMoving(String name, String system) {
+        return group(name).filter(group -> group.isMoving(system)).isPresent();
+    }
+}

@@ -1,0 +1,79 @@
+package io.quiesce.stacks.vxvm.vcs;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings about VCS and its service groups. */
+public enum VcsCode implements FindingCode {
+    CVM_FROZEN("The group has to go offline and is frozen. Ask who froze it, and let it be unfrozen first."),
+    CVM_MOVING("The group is going online or offline here already."),
+    FROZEN("The group runs here and is frozen. Ask who froze it, and let it be unfrozen first."),
+    PROGRAMS_AND_MOUNTS(
+            "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still"
+                    + " use what is mounted (they get I/O errors and may lose data)."),
+    HALTED_AFTER_DRAIN("The group is halted only after the drain, for a group that mounts file systems requires it."),
+    OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
+    NOBODY_TAKES_OVER(
+            "The group is taken offline here and runs nowhere then: no other member of its list can take it over."),
+    CLUSTER_SERVICE_STAYS(
+            "The run cannot switch this group to another member, and never takes it offline, because VCS needs it."
+                    + " Move it by hand, and start again."),
+    ENGINE_NOT_RUNNING("VCS is {state} on this node, and takes no requests.", "state"),
+    DEPORTS_ON_OFFLINE(
+            "CVMDeportOnOffline is 1 for {resources}: if no other node has a volume open, its disk group is"
+                    + " deported with the last mount, on all nodes.",
+            "resources"),
+    CVM_NOT_ONLINE(
+            "The node is a member, but VCS does not have this group online here ({flags}): taking it offline"
+                    + " would do nothing.",
+            "flags"),
+    CVM_HAS_MOUNTS(
+            "The group is CVM and has mounted {points} too, as for Oracle RAC: VCS would unmount by force as the"
+                    + " node leaves. Take these resources offline on this node one by one (hares -offline), those that"
+                    + " depend on them first, and start again.",
+            "points"),
+    CVM_HAS_PROGRAMS(
+            "The group is CVM and holds other resources too ({types}): VCS stops them as the node leaves.", "types"),
+    MOVING("The group is going online or offline here just now ({flags}).", "flags"),
+    STATE_UNKNOWN("Whether the group runs here is not known ({flags}).", "flags"),
+    SWITCHED_TO("The group is switched to {system}.", "system"),
+    KEEPS_RUNNING_ON("The group is taken offline here and goes on running on {systems}.", "systems"),
+    GIVEN_UP(
+            "VCS has given up on this resource on {system} ({state}): it refuses requests until a person has"
+                    + " cleared that.",
+            "system",
+            "state"),
+    UNKNOWN_FLAG(
+            "VCS says of this resource on {system} that it is {flag}. What that means is not known here.",
+            "system",
+            "flag"),
+    ENGINE_MAY_NOT_STOP(
+            "EngineShutdown is {value}, so VCS cannot be stopped on the node before its reboot. Set it to Enable,"
+                    + " DisableClusStop or PromptClusStop.",
+            "value"),
+    ENGINE_SHUTDOWN_PROMPTS(
+            "EngineShutdown is {value}: this run never sends hastop, but whoever stops VCS later is asked by it,"
+                    + " and a script hangs.",
+            "value"),
+    ENGINE_SHUTDOWN_REFUSES(
+            "EngineShutdown is {value}: this run never sends hastop, but whoever stops VCS later is refused by"
+                    + " it.",
+            "value");
+
+    private final FindingTemplate template;
+
+    VcsCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "vxvm.vcs";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

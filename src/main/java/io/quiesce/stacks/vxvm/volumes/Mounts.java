@@ -1,0 +1,92 @@
+package io.quiesce.stacks.vxvm.volumes;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Label;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.stacks.vxvm.VeritasNames;
+import io.quiesce.stacks.vxvm.VeritasPath;
+import java.time.Duration;
+
+/**
+ * Mounts and unmounts cluster file systems and moves their primaries. Starts each command once, never with force.
+ *
+ * <p>The commands throw {@link IllegalArgumentException} if the mount point is not an absolute path.
+ */
+@Sends(value = "fsclustadm setprimary", source = "Veritas InfoScale 7, fsclustadm(1M)")
+@Sends(
+        value = "vxumount, umount, mount -t vxfs -o cluster",
+        source = "Veritas InfoScale 7, mount_vxfs(1M) and umount_vxfs(1M)")
+public final class Mounts {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(15);
+
+    private final CommandRunner runner;
+
+    public Mounts(CommandRunner runner) {
+        this.runner = runner;
+    }
+
+    /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
+    public Reading<ActReceipt> makePrimary(Target on, String point) {
+        String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
+        return ActReceipt.by(
+                runner, on, act("make-primary", point, line).describedAs("Make this node the primary of " + point));
+    }
+
+    /**
+     * Whether a cluster file system is mounted on a node: only such a node can become its CFS primary.
+     *
+     * @throws io.quiesce.core.command.Unreadable if the mount table has a form that is not known
+     */
+    public Reading<Boolean> isMounted(Target on, String point) {
+        return Reading.of(
+                runner.run(on, Command.read("mounts", "cat /proc/mounts", LOOK_DEADLINE)),
+                exited -> exited.ok()
+                        ? new Reading.Read<>(MountTable.read(exited.out().lines()).rows().stream()
+                                .anyMatch(row -> row.isCluster() && row.point().equals(point)))
+                        : new Reading.NotRead<>(
+                                "its mount table cannot be read: " + Reading.endingText(exited), exited));
+    }
+
+    /**
+     * Unmounts a file system outside VCS: {@code umount POINT}, or {@code vxumount -o mntunlock=KEY POINT} if locked.
+     *
+     * @throws IllegalArgumentException if {@link #canUnmount} returns false
+     */
+    public static Command unmount(ClusterMount mount) {
+        String point = VeritasNames.mountPoint(mount.point());
+        String line = mount.lock()
+                ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
+                : CommandLine.of("umount", point);
+        return act("unmount", point, line).describedAs("Unmount " + point);
+    }
+
+    /**
+     * Reverses {@link #unmount}, using the previous options: {@code mount -t vxfs -o OPTIONS DEVICE POINT}. A previous
+     * lock is not restored.
+     */
+    public static Command mount(ClusterMount mount) {
+        String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
+        String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
+        String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
+        String source = VeritasNames.mountPoint(device);
+        String point = VeritasNames.mountPoint(mount.point());
+        String line = CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
+        return act("mount", mount.point(), line).describedAs("Mount " + mount.point());
+    }
+
+    /** Whether the mount is unlocked, or has a key that {@code vxumount} cannot mistake for further options. */
+    public static boolean canUnmount(ClusterMount mount) {
+        return !mount.lock() || VeritasNames.isLockKey(mount.lockKey());
+    }
+
+    private static Command act(String verb, String point, String line) {
+        return Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE);
+    }
+}

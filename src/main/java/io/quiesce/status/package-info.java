@@ -1,8 +1,0 @@
-/**
- * The state of each cluster: starts a stack's status runbook after each run and on request, and stores its results. It
- * knows no stack and changes no host.
- */
-@NullMarked
-package io.quiesce.status;
-
-import org.jspecify.annotations.NullMarked;

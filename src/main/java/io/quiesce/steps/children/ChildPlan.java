@@ -1,0 +1,49 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.series.Turn;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.steps.planning.PlanBody;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the plan-only run of a turn has found.
+ *
+ * @param findings without those that repeat its checks
+ * @param scripts the text of each script, by name
+ */
+record ChildPlan(
+        Turn turn,
+        PlannedChild run,
+        List<Finding> findings,
+        List<RecordedCheck> checks,
+        List<PlanRow> steps,
+        Map<String, String> scripts) {
+
+    /** For a turn that is planned only when it begins. */
+    static ChildPlan none(Turn turn) {
+        return new ChildPlan(turn, PlannedChild.NONE, List.of(), List.of(), List.of(), Map.of());
+    }
+
+    static ChildPlan of(Turn turn, StoredPlan plan) {
+        StoredView view = StoredView.in(plan.body()).orElseThrow();
+        return new ChildPlan(
+                turn,
+                new PlannedChild(plan.runId(), plan.hash()),
+                plan.findings().stream()
+                        .filter(finding -> !CheckCode.includes(finding.code()))
+                        .toList(),
+                PlanBody.checks(plan.body()),
+                Json.read("the plan of a child run", view.whole(), PlanView.class)
+                        .steps(),
+                view.scripts());
+    }
+}

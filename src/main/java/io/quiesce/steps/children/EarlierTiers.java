@@ -1,0 +1,104 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.inventory.Address;
+import io.quiesce.inventory.Node;
+import io.quiesce.run.lease.PlannedChild;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Turns a warning into a note if it is only about clients that go down before their storage. Nobody accepts such a
+ * warning, so the cluster's run asks a person if it is still there at its turn. Pure.
+ *
+ * <p>A check names a client as an object "WHAT on HOST". A finding lists clients in its value {@code clients}, each
+ * beginning with its host.
+ *
+ * @param gone the nodes of the earlier tiers
+ * @param own the nodes of the cluster, whose names may be the same
+ */
+record EarlierTiers(List<Node> gone, List<Node> own) {
+
+    private static final String ON = " on ";
+    private static final String ADVICE = "None is needed, because these clients go down with an earlier tier.";
+
+    ChildPlan noted(ChildPlan part) {
+        List<Finding> onlyNoted = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>();
+        for (Finding finding : part.findings()) {
+            List<String> clients = finding.values().getOrDefault("clients", List.of());
+            if (areGone(clients.stream().map(client -> client.split(" ", 2)[0]).toList())) {
+                onlyNoted.add(finding);
+                findings.add(Finding.informs(finding.subject(), SiteCode.CLIENTS_GO_FIRST, clients));
+            } else {
+                findings.add(finding);
+            }
+        }
+        List<RecordedCheck> checks = new ArrayList<>();
+        for (RecordedCheck check : part.checks()) {
+            if (!check.findings().isEmpty() && check.results().stream().allMatch(this::passesLater)) {
+                onlyNoted.addAll(check.findings());
+                checks.add(asNote(check));
+            } else {
+                checks.add(check);
+            }
+        }
+        PlannedChild run = new PlannedChild(part.run().runId(), part.run().hash(), onlyNoted);
+        return new ChildPlan(part.turn(), run, findings, checks, part.steps(), part.scripts());
+    }
+
+    private boolean passesLater(CheckResult result) {
+        List<String> hosts = result.objectNames().stream()
+                .map(name -> name.contains(ON) ? name.substring(name.lastIndexOf(ON) + ON.length()) : "")
+                .toList();
+        return result.status() == CheckStatus.OK
+                || (result.status() == CheckStatus.WARNING && !result.objectsCut() && areGone(hosts));
+    }
+
+    private boolean areGone(List<String> hosts) {
+        return !hosts.isEmpty() && hosts.stream().allMatch(host -> isAmong(host, gone) && !isAmong(host, own));
+    }
+
+    private static boolean isAmong(String host, List<Node> nodes) {
+        String shortName = Address.isIpv4(host) ? host : host.split("\\.", 2)[0];
+        return nodes.stream()
+                .flatMap(node -> Stream.of(node.name(), node.address()))
+                .anyMatch(known -> Address.same(known, host) || Address.same(known, shortName));
+    }
+
+    private static RecordedCheck asNote(RecordedCheck check) {
+        CheckOrder order = check.order();
+        return new RecordedCheck(
+                check.id(),
+                check.name(),
+                new CheckOrder(
+                        order.nodes(),
+                        order.asksEvery(),
+                        order.command(),
+                        order.within(),
+                        order.unknownWarns(),
+                        FindingSeverity.INFORMS),
+                check.line(),
+                check.checkedAt(),
+                check.results().stream()
+                        .map(result -> result.status() == CheckStatus.OK
+                                ? result
+                                : new CheckResult(
+                                        result.name(),
+                                        result.subject(),
+                                        result.status(),
+                                        result.sentence(),
+                                        result.objects(),
+                                        result.nodes(),
+                                        null,
+                                        ADVICE,
+                                        result.output()))
+                        .toList());
+    }
+}

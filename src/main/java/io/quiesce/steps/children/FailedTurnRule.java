@@ -1,0 +1,30 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.run.series.SeriesControl;
+import io.quiesce.runbooks.questions.DecisionRule;
+import org.springframework.stereotype.Component;
+
+/** Applies the answer about a failed turn, in the answer's transaction. Nothing else gives a turn a second child. */
+@Component
+final class FailedTurnRule implements DecisionRule {
+
+    private final SeriesControl control;
+
+    FailedTurnRule(SeriesControl control) {
+        this.control = control;
+    }
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public void answered(String runId, String choice, String person) {
+        if (choice.equals("retry")) {
+            control.retryFailed(runId);
+        } else if (choice.equals("skip")) {
+            control.skipFailed(runId, person);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says when the clusters of a site begin on battery, with go-on. Pure.
+ *
+ * @param batteryEnds null if the site has no battery time
+ * @param durations how long the last shutdown of each cluster took, by its name
+ */
+record LastMoment(@Nullable Instant batteryEnds, Map<String, Duration> durations) {
+
+    /** Assumed for a cluster that Quiesce has never shut down. */
+    private static final Duration UNKNOWN = Duration.ofMinutes(5);
+
+    /** A stored duration begins with the approval, so it lacks the pre-flight checks. */
+    private static final Duration CHECKS = Duration.ofSeconds(30);
+
+    /** Returns the waiting turns that have begun before, that no earlier tier holds up, or that can wait no longer. */
+    List<TurnProgress> due(Series series, Instant now) {
+        return series.turns(TurnState.WAITING).stream()
+                .filter(turn -> turn.attempt() > 0 || !isHeld(series, turn) || isLate(series, turn, now))
+                .toList();
+    }
+
+    static boolean isHeld(Series series, TurnProgress turn) {
+        return unfinished(series).anyMatch(other -> tier(other) < tier(turn));
+    }
+
+    private boolean isLate(Series series, TurnProgress turn, Instant now) {
+        Duration needed = unfinished(series)
+                .filter(other -> tier(other) >= tier(turn))
+                .collect(Collectors.toMap(
+                        LastMoment::tier,
+                        other -> durations.getOrDefault(other.name(), UNKNOWN).plus(CHECKS),
+                        BinaryOperator.maxBy(Comparator.<Duration>naturalOrder())))
+                .values()
+                .stream()
+                .reduce(Duration.ZERO, Duration::plus);
+        return batteryEnds != null && !now.plus(needed).isBefore(batteryEnds);
+    }
+
+    private static Stream<TurnProgress> unfinished(Series series) {
+        return series.turns().stream().filter(turn -> turn.state().isLeft() && turn.state() != TurnState.SKIPPED);
+    }
+
+    private static int tier(TurnProgress turn) {
+        return Objects.requireNonNull(turn.turn().tier()).number();
+    }
+}

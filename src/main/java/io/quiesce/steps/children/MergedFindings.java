@@ -1,0 +1,162 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.steps.planning.ComposedSurvey;
+import io.quiesce.steps.support.ApplicationFindings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Merges what the children of a series have found. What differs only in its subject is shown once, with all its
+ * subjects. No warning is dropped, since the approval covers each child's. Pure.
+ */
+final class MergedFindings {
+
+    private static final String ANY = "any";
+    private static final int NAMED = 3;
+
+    private final String cluster;
+    private final List<ChildPlan> children;
+
+    MergedFindings(String cluster, List<ChildPlan> children) {
+        this.cluster = cluster;
+        this.children = children;
+    }
+
+    /** Where one and the same thing was found. */
+    private final class Places<T> {
+
+        private final T first;
+        private final Set<String> subjects = new LinkedHashSet<>();
+        private final Set<String> turnsAboutCluster = new LinkedHashSet<>();
+
+        Places(T first) {
+            this.first = first;
+        }
+
+        void add(String subject, ChildPlan child) {
+            if (subject.equals(cluster)) {
+                turnsAboutCluster.add(child.turn().name());
+            } else {
+                subjects.add(subject);
+            }
+        }
+
+        /** What only some children say about the cluster depends on their nodes, so it names their turns. */
+        String subject() {
+            Set<String> all = new LinkedHashSet<>(
+                    turnsAboutCluster.size() == children.size() ? Set.of(cluster) : turnsAboutCluster);
+            all.addAll(subjects);
+            return String.join(", ", all);
+        }
+    }
+
+    List<Finding> findings() {
+        Map<Finding, Places<Finding>> same = new LinkedHashMap<>();
+        for (ChildPlan child : children) {
+            for (Finding finding : child.findings()) {
+                same.computeIfAbsent(about(ANY, finding), key -> new Places<>(finding))
+                        .add(finding.subject(), child);
+            }
+        }
+        return ApplicationFindings.joined(same.values().stream()
+                .map(places -> about(places.subject(), places.first))
+                .toList());
+    }
+
+    /** The merged checks have no command, so the series never repeats them itself. */
+    List<RecordedCheck> checks(Instant now) {
+        Map<String, RecordedCheck> firsts = new LinkedHashMap<>();
+        children.forEach(child -> child.checks().forEach(check -> firsts.putIfAbsent(idOf(check), check)));
+        List<RecordedCheck> merged = new ArrayList<>();
+        firsts.forEach((id, check) -> {
+            CheckOrder order = check.order();
+            CheckOrder unrepeated = new CheckOrder(
+                    order.nodes(), order.asksEvery(), "", order.within(), order.unknownWarns(), order.worst());
+            merged.add(new RecordedCheck(id, check.name(), unrepeated, order.command(), now, results(id)));
+        });
+        return merged;
+    }
+
+    /** Results merge only if they have the same effect. A check that could not be sent has another. */
+    private static String idOf(RecordedCheck check) {
+        return "%s%s/%s/%s"
+                .formatted(
+                        ComposedSurvey.PART_CHECK,
+                        check.id(),
+                        check.order().worst(),
+                        check.order().unknownWarns());
+    }
+
+    private List<CheckResult> results(String id) {
+        Map<List<Object>, Places<CheckResult>> same = new LinkedHashMap<>();
+        Set<String> sentencesOfPassed = new LinkedHashSet<>();
+        Set<String> passed = new LinkedHashSet<>();
+        for (ChildPlan child : children) {
+            child.checks().stream()
+                    .filter(check -> idOf(check).equals(id))
+                    .flatMap(check -> check.results().stream())
+                    .forEach(result -> {
+                        same.computeIfAbsent(keyOf(result), key -> new Places<>(result))
+                                .add(result.subject(), child);
+                        if (result.status() == CheckStatus.OK) {
+                            sentencesOfPassed.add(result.sentence());
+                            passed.add(
+                                    result.subject().equals(cluster)
+                                            ? child.turn().name()
+                                            : result.subject());
+                        }
+                    });
+        }
+        return same.values().stream()
+                .map(places -> places.first.status() == CheckStatus.OK && sentencesOfPassed.size() > 1
+                        ? CheckResult.of(
+                                places.first.name(),
+                                cluster,
+                                CheckStatus.OK,
+                                "Passed for %s.".formatted(Naming.firstFew(passed, NAMED)))
+                        : about(places.subject(), places.first))
+                .toList();
+    }
+
+    private static List<Object> keyOf(CheckResult result) {
+        return result.status() == CheckStatus.OK
+                ? List.of(CheckStatus.OK)
+                : List.of(
+                        result.status(),
+                        result.sentence(),
+                        result.objectNames(),
+                        result.objectsCut(),
+                        String.valueOf(result.advice()),
+                        String.valueOf(result.remedy()));
+    }
+
+    static Finding about(String subject, Finding finding) {
+        return new Finding(
+                finding.severity(), subject, finding.text(), finding.kind(), finding.code(), finding.values());
+    }
+
+    static CheckResult about(String subject, CheckResult result) {
+        return new CheckResult(
+                result.name(),
+                subject,
+                result.status(),
+                result.sentence(),
+                result.objects(),
+                result.nodes(),
+                result.remedy(),
+                result.advice(),
+                result.output(),
+                result.objectsCut());
+    }
+}

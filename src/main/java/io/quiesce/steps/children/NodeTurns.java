@@ -1,0 +1,169 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.Node;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.series.Listing;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.reboot.RebootNeeded;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.StackSupport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Lists the turns of a series over the nodes of one cluster. A listing with a blocking finding has no turn. */
+@Component
+final class NodeTurns {
+
+    private final SeriesStore store;
+    private final ChildRuns children;
+    private final ReadOnlyStarts starts;
+    private final CheckResults checks;
+    private final List<StackSupport> stacks;
+    private final OpenChanges changes;
+
+    NodeTurns(
+            SeriesStore store,
+            ChildRuns children,
+            ReadOnlyStarts starts,
+            CheckResults checks,
+            List<StackSupport> stacks,
+            OpenChanges changes) {
+        this.store = store;
+        this.children = children;
+        this.starts = starts;
+        this.checks = checks;
+        this.stacks = stacks;
+        this.changes = changes;
+    }
+
+    Listing list(StepContext context, SeriesOrder order) {
+        RunScope scope = RunScope.of(context);
+        SeriesOptions options = new SeriesOptions(scope.lease().settings());
+        String cluster = scope.cluster().name();
+        Optional<Series> earlier =
+                options.onlyRemaining() ? store.before(context.runId(), cluster, order.runbook()) : Optional.empty();
+        Set<String> names = new LinkedHashSet<>(scope.remainingNodes(order.nodes()));
+        options.onlyNodes().ifPresent(only -> names.retainAll(Set.copyOf(scope.selectedNodes(only))));
+        earlier.ifPresent(series -> names.retainAll(Set.copyOf(series.nodesLeft())));
+        Optional<Finding> obstacle = faultOfDiagram(scope, order)
+                .or(() -> foreignNodes(scope, order, options))
+                .or(() -> withoutBatch(scope, names, options));
+        if (options.onlyRemaining() && earlier.isEmpty()) {
+            obstacle = obstacle.or(
+                    () -> Optional.of(Finding.blocks(cluster, SeriesCode.NO_EARLIER_SERIES, order.runbook())));
+        }
+        if (obstacle.isPresent()) {
+            return new Listing(order.runbook(), List.of(), List.of(), List.of(obstacle.get()));
+        }
+        List<Finding> findings = new ArrayList<>();
+        List<String> notNeeded = RebootOption.asksNeededFirst(options.settings())
+                ? RebootNeeded.notNeeded(context, scope.targets(withoutOpenChanges(cluster, names)), findings::add)
+                : List.of();
+        notNeeded.forEach(names::remove);
+        findings.addAll(notes(cluster, earlier, notNeeded, names));
+        return new Listing(
+                order.runbook(),
+                TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),
+                notNeeded,
+                findings);
+    }
+
+    /** A node with an open change needs its turn, with or without a reboot. */
+    private List<String> withoutOpenChanges(String cluster, Set<String> names) {
+        Set<String> unfinished =
+                changes.of(cluster).stream().map(OpenChange::node).collect(Collectors.toSet());
+        return names.stream().filter(name -> !unfinished.contains(name)).toList();
+    }
+
+    private Optional<Finding> faultOfDiagram(RunScope scope, SeriesOrder order) {
+        String runId = scope.lease().runId();
+        String runbook = scope.lease().runbook();
+        if (children.of(runId).isPresent()) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NESTED));
+        }
+        if (!starts.isDeployed(order.runbook())) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NO_RUNBOOK, order.runbook()));
+        }
+        if (!order.lastByCheck().isEmpty() && results(runId, order).isEmpty()) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NO_SUCH_CHECK, order.lastByCheck()));
+        }
+        return scope.refusal(order.nodes()).map(why -> Finding.blocks(runbook, SeriesCode.INVALID_NODES, why));
+    }
+
+    /** A role may reach beyond the series. A node that a person has named must not be dropped in silence. */
+    private static Optional<Finding> foreignNodes(RunScope scope, SeriesOrder order, SeriesOptions options) {
+        Set<String> ofSeries = Set.copyOf(scope.selectedNodes(order.nodes()));
+        List<String> foreign = options.onlyNodes().stream()
+                .flatMap(only -> List.of(only.split(",")).stream())
+                .map(String::strip)
+                .filter(word -> scope.cluster().node(word).isPresent() && !ofSeries.contains(word))
+                .toList();
+        return foreign.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.blocks(scope.cluster().name(), SeriesCode.NOT_OF_SERIES, foreign, order.nodes()));
+    }
+
+    private static Optional<Finding> withoutBatch(RunScope scope, Set<String> names, SeriesOptions options) {
+        return options.batchBy().flatMap(fact -> {
+            List<String> lacking = nodes(scope, names).stream()
+                    .filter(node -> TurnOrder.lacks(node, fact))
+                    .map(Node::name)
+                    .toList();
+            return lacking.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Finding.blocks(scope.cluster().name(), SeriesCode.NO_BATCH, lacking, fact));
+        });
+    }
+
+    private static List<Node> nodes(RunScope scope, Set<String> names) {
+        return names.stream()
+                .map(name -> scope.cluster().node(name).orElseThrow())
+                .toList();
+    }
+
+    private Map<String, String> last(StepContext context, SeriesOrder order) {
+        Map<String, String> last = new HashMap<>();
+        stacks.forEach(stack -> last.putAll(stack.lastInSeries(context)));
+        results(context.runId(), order)
+                .forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
+        return last;
+    }
+
+    private List<CheckResult> results(String runId, SeriesOrder order) {
+        return checks.recorded(runId).stream()
+                .filter(check -> check.name().equals(order.lastByCheck()))
+                .flatMap(check -> check.results().stream())
+                .toList();
+    }
+
+    private static List<Finding> notes(
+            String cluster, Optional<Series> earlier, List<String> notNeeded, Set<String> taken) {
+        List<Finding> notes = new ArrayList<>();
+        earlier.ifPresent(series ->
+                notes.add(Finding.informs(cluster, SeriesCode.CONTINUES, series.runId(), series.nodesLeft())));
+        if (!notNeeded.isEmpty()) {
+            notes.add(Finding.informs(cluster, SeriesCode.NOT_NEEDED, notNeeded));
+        }
+        if (taken.isEmpty()) {
+            notes.add(Finding.informs(cluster, SeriesCode.NOTHING_TO_DO));
+        }
+        return notes;
+    }
+}

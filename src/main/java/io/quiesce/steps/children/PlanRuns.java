@@ -1,0 +1,162 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Readiness.Answer;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.Turn;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.support.RunValues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Starts the plan-only runs of a series, a few at a time, and collects their plans. */
+@Component
+final class PlanRuns {
+
+    /** Their checks often ask the same node, and other runs need worker threads too. */
+    static final int AT_ONCE = 4;
+
+    private final SeriesStore store;
+    private final Children children;
+    private final ReadOnlyRuns readOnlyRuns;
+    private final Plans plans;
+    private final SiteTurns siteTurns;
+    private final ReadOnlyStarts starts;
+    private final RunValues values;
+
+    PlanRuns(
+            SeriesStore store,
+            Children children,
+            ReadOnlyRuns readOnlyRuns,
+            Plans plans,
+            SiteTurns siteTurns,
+            ReadOnlyStarts starts,
+            RunValues values) {
+        this.store = store;
+        this.children = children;
+        this.readOnlyRuns = readOnlyRuns;
+        this.plans = plans;
+        this.siteTurns = siteTurns;
+        this.starts = starts;
+        this.values = values;
+    }
+
+    /**
+     * Starts further runs, and returns whether any is active. Starts none once a turn has no plan: the series is
+     * blocked then, and each further run might only wait for the same timeout.
+     */
+    boolean advance(StepContext context, Series series) {
+        List<TurnProgress> turns = series.turns(TurnState.WAITING);
+        long active = turns.stream()
+                .flatMap(turn -> Stream.ofNullable(turn.planRun()))
+                .filter(run -> run.endedAt() == null)
+                .count();
+        if (!missing(series).isEmpty()) {
+            return active > 0;
+        }
+        List<TurnProgress> next = turns.stream()
+                .filter(turn -> turn.planRun() == null && turn.turn().hasOwnPlan())
+                .limit(Math.max(0, AT_ONCE - active))
+                .toList();
+        for (TurnProgress turn : next) {
+            if (!start(context, series, turn.turn())) {
+                break;
+            }
+            active++;
+        }
+        return active > 0;
+    }
+
+    /** Returns the start variables of a turn's runs. */
+    Map<String, Object> variables(Lease lease, Series series, Turn turn) {
+        String runbook = turn.runbook(series.runbook());
+        String cluster = series.ofSite() ? turn.name() : lease.cluster();
+        Map<String, Object> variables = furtherFields(lease, runbook, cluster);
+        variables.putAll(
+                series.ofSite()
+                        ? siteTurns.settingsFor(runbook, lease)
+                        : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
+        variables.put("cluster", cluster);
+        variables.put("reason", lease.reason());
+        return variables;
+    }
+
+    private boolean start(StepContext context, Series series, Turn turn) {
+        try {
+            children.plan(
+                    context,
+                    series.planKey(turn),
+                    turn.runbook(series.runbook()),
+                    variables(context.lease(), series, turn));
+            return true;
+        } catch (RuntimeException problem) {
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+            store.refused(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            return false;
+        }
+    }
+
+    /** Returns the parent's values for the fields that an editor has added to the child's start form. */
+    private Map<String, Object> furtherFields(Lease parent, String runbook, String cluster) {
+        Map<String, Object> fields = new HashMap<>();
+        for (String name : starts.furtherFields(runbook, cluster)) {
+            List<String> given = values.kept(parent.runId(), name);
+            if (!given.isEmpty()) {
+                fields.put(name, given.size() == 1 ? given.get(0) : given);
+            }
+        }
+        return fields;
+    }
+
+    /** Returns a blocking finding for each turn whose run was refused, or has ended without an answer. */
+    List<Finding> missing(Series series) {
+        Map<String, ReadOnlyRun> runs = new HashMap<>();
+        readOnlyRuns
+                .of(series.turns().stream()
+                        .flatMap(turn -> Stream.ofNullable(turn.planRun()))
+                        .map(ChildRun::id)
+                        .toList())
+                .forEach(run -> runs.put(run.id(), run));
+        List<Finding> findings = new ArrayList<>();
+        for (TurnProgress turn : series.turns()) {
+            ChildRun child = turn.planRun();
+            ReadOnlyRun run = child == null ? null : runs.get(child.id());
+            if (!turn.refusal().isEmpty()) {
+                findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, turn.refusal()));
+            } else if (run != null
+                    && run.endedAt() != null
+                    && (run.answer() == null || run.answer() == Answer.UNKNOWN)) {
+                String why = run.answer() == null ? "Its run was aborted or deleted." : run.why();
+                findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, why));
+            }
+        }
+        return findings;
+    }
+
+    /** Returns the plans that there are, in the order of their turns. */
+    List<ChildPlan> plans(Series series) {
+        return series.turns().stream()
+                .flatMap(turn -> turn.turn().hasOwnPlan()
+                        ? Stream.ofNullable(turn.planRun())
+                                .flatMap(run -> plans.of(run.id()).stream())
+                                .map(plan -> ChildPlan.of(turn.turn(), plan))
+                        : Stream.of(ChildPlan.none(turn.turn())))
+                .toList();
+    }
+}

@@ -1,0 +1,234 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.Turn;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DiagramFindings;
+import io.quiesce.steps.children.SeriesPlan.PlannedTurn;
+import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.machines.BatteryPlans;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.ComposedSurvey;
+import io.quiesce.steps.planning.ParentApproval;
+import io.quiesce.steps.planning.ShownPlan;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Plan series",
+        internal = true,
+        text = "Lists the nodes of a series, makes a plan-only run for each, and merges their plans into one. It "
+                + "changes nothing.",
+        inputs = {
+            @Described.Input(
+                    name = "runbook",
+                    label = "Runbook for one node",
+                    group = "What",
+                    text = "The id of a deployed runbook that takes the start variable node and has an approval.",
+                    kind = InputKind.TEXT,
+                    pattern = "[A-Za-z_][A-Za-z0-9._-]{0,254}",
+                    message = "is not the id of a process",
+                    ofCall = true),
+            @Described.Input(
+                    name = "nodes",
+                    label = "Nodes",
+                    group = "Where",
+                    text = "all, or roles and names separated by commas. They take their turns in this order.",
+                    kind = InputKind.NODES,
+                    ofCall = true),
+            @Described.Input(
+                    name = "lastByCheck",
+                    label = "Check that names the last nodes",
+                    group = "Where",
+                    text = "The label of an earlier check. The nodes of its node: lines go last.",
+                    kind = InputKind.TEXT,
+                    ofCall = true)
+        },
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class PlanSeries implements ComposedSurvey {
+
+    private final SeriesStore store;
+    private final NodeTurns nodeTurns;
+    private final PlanRuns planRuns;
+    private final ApprovedPlan plans;
+    private final CheckResults checks;
+    private final DeployedDiagram diagrams;
+    private final DiagramFindings diagramFindings;
+    private final ChildRuns children;
+    private final ParentApproval approval;
+    private final SiteTurns siteTurns;
+    private final BatteryPlans battery;
+
+    PlanSeries(
+            SeriesStore store,
+            NodeTurns nodeTurns,
+            PlanRuns planRuns,
+            ApprovedPlan plans,
+            CheckResults checks,
+            DeployedDiagram diagrams,
+            DiagramFindings diagramFindings,
+            ChildRuns children,
+            ParentApproval approval,
+            SiteTurns siteTurns,
+            BatteryPlans battery) {
+        this.store = store;
+        this.nodeTurns = nodeTurns;
+        this.planRuns = planRuns;
+        this.plans = plans;
+        this.checks = checks;
+        this.diagrams = diagrams;
+        this.diagramFindings = diagramFindings;
+        this.children = children;
+        this.approval = approval;
+        this.siteTurns = siteTurns;
+        this.battery = battery;
+    }
+
+    @Override
+    public Class<SeriesPlan> plan() {
+        return SeriesPlan.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        return survey(
+                context,
+                new SeriesOrder(
+                        context.inputs().getOrDefault("runbook", "").strip(),
+                        context.inputs().getOrDefault("nodes", ""),
+                        context.inputs().getOrDefault("lastByCheck", "").strip(),
+                        null));
+    }
+
+    @Override
+    public boolean isUnderWay(StepContext context) {
+        return store.of(context.runId())
+                .filter(series -> series.planning().equals(context.workId()))
+                .isPresent();
+    }
+
+    @Override
+    public Outcome repeat(StepContext context) {
+        return survey(
+                context,
+                plans.latest(context.runId(), SeriesPlan.class).orElseThrow().order());
+    }
+
+    Outcome survey(StepContext context, SeriesOrder order) {
+        if (planRuns.advance(context, listed(context, order))) {
+            return Outcome.again(RunSeries.POLL);
+        }
+        ShownPlan shown = keep(context, order, store.of(context.runId()).orElseThrow());
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** Lists the turns once for each piece of work, however many rounds that takes. */
+    private Series listed(StepContext context, SeriesOrder order) {
+        Optional<Series> stored = store.of(context.runId());
+        if (stored.filter(series -> series.begunAt() != null).isPresent()) {
+            throw new IllegalStateException("A run has one series, and this run's has begun. Draw two runbooks.");
+        }
+        return stored.filter(series -> series.planning().equals(context.workId()))
+                .orElseGet(() -> {
+                    Lease lease = context.lease();
+                    store.list(
+                            lease,
+                            context.workId(),
+                            order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
+                            new SeriesOptions(lease.settings()).pace(lease.takenAt()));
+                    return store.of(context.runId()).orElseThrow();
+                });
+    }
+
+    private ShownPlan keep(StepContext context, SeriesOrder order, Series series) {
+        List<ChildPlan> parts =
+                order.tiers() == null ? planRuns.plans(series) : siteTurns.forSite(planRuns.plans(series), order);
+        MergedFindings merged = new MergedFindings(series.cluster(), parts);
+        checks.replace(context.runId(), PART_CHECK, merged.checks(context.now()));
+        List<Finding> ofChildren = merged.findings();
+        List<Finding> findings = ownFindings(series, context.now());
+        findings.addAll(ofChildren);
+        if (order.tiers() != null) {
+            findings.addAll(battery.ofLastShutdown(context.lease()));
+        }
+        findings.sort(null);
+        List<PlannedTurn> planned = parts.stream()
+                .map(part -> new PlannedTurn(part.turn(), part.run()))
+                .toList();
+        Map<String, String> scripts = new HashMap<>();
+        parts.forEach(part -> scripts.putAll(part.scripts()));
+        SeriesPlan plan = new SeriesPlan(series.cluster(), order, series.pace(), planned, findings, ofChildren);
+        PlanView view = order.tiers() == null
+                ? view(context.lease(), series, parts, findings)
+                : siteTurns.view(context.lease(), parts, findings);
+        return plans.keep(context.runId(), plan, this, view, scripts);
+    }
+
+    private List<Finding> ownFindings(Series series, Instant now) {
+        List<Finding> findings = new ArrayList<>(store.findings(series.runId()));
+        findings.addAll(diagramFindings.of(series.runId()));
+        findings.addAll(planRuns.missing(series));
+        Instant notAfter = series.pace().notAfter();
+        if (notAfter != null && series.pace().isTooLate(now)) {
+            findings.add(Finding.blocks(series.cluster(), SeriesCode.TOO_LATE, TimeFormat.text(notAfter)));
+        }
+        return findings;
+    }
+
+    private PlanView view(Lease lease, Series series, List<ChildPlan> parts, List<Finding> findings) {
+        List<Turn> turns =
+                series.turns(TurnState.WAITING).stream().map(TurnProgress::turn).toList();
+        String title = SeriesSentences.title(
+                diagrams.of(lease.runId()).name(),
+                lease.cluster(),
+                turns,
+                new SeriesOptions(lease.settings()).patches());
+        PlanView view = PlanView.of(lease, title, MergedSteps.of(parts), findings);
+        return turns.isEmpty() ? view : view.withOthers(SeriesSentences.order(turns, series.pace()));
+    }
+
+    @Override
+    public Surveyed withoutParts(Surveyed plan) {
+        return ((SeriesPlan) plan).withoutChildren();
+    }
+
+    @Override
+    public List<PlanChange> changesOfParts(Surveyed agreed, Surveyed now) {
+        List<PlanChange> changes = new ArrayList<>();
+        for (PlannedTurn turn : ((SeriesPlan) now).turns()) {
+            ((SeriesPlan) agreed)
+                    .of(turn.turn())
+                    .filter(before -> turn.turn().hasOwnPlan())
+                    .ifPresent(before -> changes.addAll(approval.changes(
+                            children.of(turn.plan().runId()).orElseThrow(),
+                            before,
+                            turn.plan().onlyNoted())));
+        }
+        return changes.stream().distinct().toList();
+    }
+}

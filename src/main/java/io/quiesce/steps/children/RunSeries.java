@@ -1,0 +1,176 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.support.StepFailureReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Each round decides from the stored series alone, so the step may be repeated at any point. */
+@Described(
+        name = "Run series",
+        internal = true,
+        text = "Starts the runs of the approved series, node by node or tier by tier. It fails at the first "
+                + "run that does not end well, and ends early for a pause. Reached again, it goes on.",
+        sets = {
+            @Described.Sets(name = "seriesPaused", text = "true if a person must resume the series"),
+            @Described.Sets(name = "allNodesDone", text = "true if no node is left"),
+            @Described.Sets(name = "seriesProgress", text = "how far the series has come, in words")
+        },
+        plan = true)
+@Component
+final class RunSeries implements Step {
+
+    /** The end of a child wakes the step at once. The poll finds a wake-up that was missed, and people's requests. */
+    static final Duration POLL = Duration.ofSeconds(1);
+
+    private final SeriesStore store;
+    private final Children children;
+    private final ChildRuns childRuns;
+    private final Inventory inventory;
+    private final OpenChanges changes;
+    private final SiteRound site;
+    private final PlanRuns planRuns;
+
+    RunSeries(
+            SeriesStore store,
+            Children children,
+            ChildRuns childRuns,
+            Inventory inventory,
+            OpenChanges changes,
+            SiteRound site,
+            PlanRuns planRuns) {
+        this.store = store;
+        this.children = children;
+        this.childRuns = childRuns;
+        this.inventory = inventory;
+        this.changes = changes;
+        this.site = site;
+        this.planRuns = planRuns;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        if (context.round() == 0) {
+            context.approvedPlan(SeriesPlan.class);
+        } else if (waitsForItsOnlyChild(context)) {
+            return Outcome.again(POLL);
+        }
+        Series series = series(context);
+        Series.Pause paused = series.paused();
+        if (paused != null && paused.workId().equals(context.workId())) {
+            return ended(series, true);
+        }
+        if (paused != null || series.begunAt() == null) {
+            store.goOn(context.runId());
+        }
+        if (series.ofSite()) {
+            site.prepare(context, series);
+            return move(context, series(context));
+        }
+        return move(context, series);
+    }
+
+    /** Most rounds only wait, and need not read every turn. In a site, another child of the tier may still have to start. */
+    private boolean waitsForItsOnlyChild(StepContext context) {
+        return inventory.site(context.lease().cluster()).isEmpty()
+                && !childRuns.activeIds(context.runId()).isEmpty();
+    }
+
+    private Outcome move(StepContext context, Series series) {
+        return switch (Move.of(series, context.now())) {
+            case FOLLOW -> follow(context, series);
+            case ASK -> site.awaitsLastMoment(context, series) ? Outcome.again(POLL) : ask(series);
+            case END -> end(context, series, "");
+            case END_LATE -> end(context, series, "It is too late to start another node. ");
+            case PAUSE -> {
+                store.pause(series, context.workId());
+                yield ended(series, true);
+            }
+            case REST -> Outcome.again(POLL);
+            case BEGIN -> {
+                series.next().forEach(turn -> store.begin(context.runId(), turn.name()));
+                yield move(context, series(context));
+            }
+        };
+    }
+
+    private Outcome ask(Series series) {
+        TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
+        List<OpenChange> open = changes.on(series.cluster(), failed.turn().nodes());
+        return Outcome.failed(SeriesSentences.failure(name(), series, failed, open));
+    }
+
+    private Outcome follow(StepContext context, Series series) {
+        for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
+            if (turn.child() == null
+                    && !site.isBusy(context, turn)
+                    && ((series.ofSite() && site.endsWithoutRun(context, turn)) || !start(context, series, turn))) {
+                return move(context, series(context));
+            }
+        }
+        return Outcome.again(POLL);
+    }
+
+    /** Returns false if the start is refused. */
+    private boolean start(StepContext context, Series series, TurnProgress turn) {
+        PlannedChild planned = context.approvedPlan(SeriesPlan.class)
+                .of(turn.turn())
+                .orElseThrow(() -> ApprovedPlan.refusal(
+                        StepFailureReason.NOT_IN_PLAN, "The approved plan does not have %s.".formatted(turn.name())));
+        try {
+            ChildRun child = turn.turn().hasOwnPlan()
+                    ? children.start(context, turn.childKey(), planned)
+                    : children.startUnplanned(
+                            context,
+                            turn.childKey(),
+                            turn.turn().runbook(series.runbook()),
+                            planRuns.variables(context.lease(), series, turn.turn()));
+            context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
+            return true;
+        } catch (RuntimeException problem) {
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+            store.refused(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            return false;
+        }
+    }
+
+    private static Outcome end(StepContext context, Series series, String why) {
+        List<String> left = series.nodesLeft();
+        if (!left.isEmpty()) {
+            context.note(Finding.abridged("%sLeft for a later series: %s.".formatted(why, Naming.all(left))));
+        }
+        return ended(series, false);
+    }
+
+    private static Outcome ended(Series series, boolean paused) {
+        return Outcome.done(Map.of(
+                "seriesPaused", paused,
+                "allNodesDone", series.nodesLeft().isEmpty(),
+                "seriesProgress", SeriesSentences.progress(series)));
+    }
+
+    private Series series(StepContext context) {
+        return store.of(context.runId())
+                .orElseThrow(() -> new IllegalStateException("the run %s has no series".formatted(context.runId())));
+    }
+}

@@ -1,0 +1,105 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.series.Pace;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.Turn;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Failure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What a series tells people. Pure. */
+final class SeriesSentences {
+
+    private static final int MAX_NAMED = 10;
+
+    private SeriesSentences() {}
+
+    /** Completes "Plan: …". */
+    static String title(String runbookName, String cluster, List<Turn> turns, boolean patches) {
+        int nodes = turns.stream().mapToInt(turn -> turn.nodes().size()).sum();
+        return "%s, %s: %s, %s%s"
+                .formatted(
+                        runbookName,
+                        cluster,
+                        Naming.counted(nodes, "node"),
+                        nodes == turns.size() ? "one at a time" : "one batch at a time",
+                        patches ? ", patched first" : "");
+    }
+
+    /** Says in which order and at which pace the turns go. There must be one. */
+    static String order(List<Turn> turns, Pace pace) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(turns.stream().map(SeriesSentences::turn).collect(Collectors.joining(", ", "Order: ", ".")));
+        sentences.add("The first failure stops the series.");
+        if (pace.pauseAfterFirst() && turns.size() > 1) {
+            sentences.add(
+                    "After %s, somebody must resume it.".formatted(turns.get(0).name()));
+        }
+        if (!pace.pauseBetween().isZero()) {
+            sentences.add("It waits %s before each further node.".formatted(Durations.text(pace.pauseBetween())));
+        }
+        Instant notAfter = pace.notAfter();
+        if (notAfter != null) {
+            sentences.add("No node starts after %s.".formatted(TimeFormat.text(notAfter)));
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String turn(Turn turn) {
+        List<String> details = new ArrayList<>(turn.nodes().equals(List.of(turn.name())) ? List.of() : turn.nodes());
+        if (!turn.remark().isEmpty()) {
+            details.add(turn.remark());
+        }
+        return details.isEmpty() ? turn.name() : "%s (%s)".formatted(turn.name(), String.join(", ", details));
+    }
+
+    static String progress(Series series) {
+        int all = series.turns().size() - series.turns(TurnState.NOT_NEEDED).size();
+        return "%d of %d done.%s"
+                .formatted(
+                        series.turns(TurnState.DONE).size(),
+                        all,
+                        series.first(TurnState.WAITING)
+                                .map(next -> " Next: %s.".formatted(next.name()))
+                                .orElse(""));
+    }
+
+    static Failure failure(String step, Series series, TurnProgress turn, List<OpenChange> open) {
+        ChildRun child = turn.child();
+        boolean isCluster = turn.turn().tier() != null;
+        Failure failure = child == null
+                ? Failure.of(
+                        SeriesFailureReason.CHILD_NOT_STARTED,
+                        step,
+                        "The run for %s could not be started. %s".formatted(turn.name(), turn.refusal()))
+                : Failure.of(
+                        SeriesFailureReason.CHILD_NOT_DONE,
+                        step,
+                        "The run for %s did not end as planned; see /runs/%s.%s Retry runs %s there again%s."
+                                .formatted(
+                                        turn.name(),
+                                        child.id(),
+                                        stillInEffect(open),
+                                        turn.turn().runbook(series.runbook()),
+                                        isCluster
+                                                ? ""
+                                                : ", but repeats neither a successful patch nor a proved reboot"));
+        return failure.onNodes(turn.turn().nodes())
+                .skippedBy("%s stays as it is now, and the series goes on with the next %s."
+                        .formatted(turn.name(), isCluster ? "tier all the same" : "node"));
+    }
+
+    private static String stillInEffect(List<OpenChange> open) {
+        List<String> texts = open.stream().map(OpenChange::text).sorted().toList();
+        return texts.isEmpty() ? "" : " Still in effect: %s.".formatted(Naming.firstFew(texts, MAX_NAMED));
+    }
+}

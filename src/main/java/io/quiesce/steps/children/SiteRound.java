@@ -1,0 +1,127 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.LeaseHeld;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.RunTimes;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.Sighting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** What a round of a site does beyond that of any series: for clusters that are busy or off, and on battery. */
+@Component
+final class SiteRound {
+
+    private static final String SILENT = "No node answers, so the cluster is left out. It is not known to be off.";
+
+    private final SeriesStore store;
+    private final SiteTurns turns;
+    private final Leases leases;
+    private final Battery battery;
+    private final RunTimes times;
+    private final Transcript transcript;
+
+    SiteRound(
+            SeriesStore store, SiteTurns turns, Leases leases, Battery battery, RunTimes times, Transcript transcript) {
+        this.store = store;
+        this.turns = turns;
+        this.leases = leases;
+        this.battery = battery;
+        this.times = times;
+        this.transcript = transcript;
+    }
+
+    /** Locks the clusters that have become free, and with go-on begins the turns that are due. */
+    void prepare(StepContext context, Series series) {
+        series.turns().stream()
+                .filter(turn -> !turn.turn().hasOwnPlan() && leases.isFree(turn.name()))
+                .forEach(turn -> lock(context, turn.name()));
+        for (TurnProgress turn : lastMoment(context, series)
+                .map(rule -> rule.due(series, context.now()))
+                .orElse(List.of())) {
+            if (store.begin(context.runId(), turn.name()) && turn.attempt() == 0 && LastMoment.isHeld(series, turn)) {
+                record(
+                        context,
+                        turn,
+                        "begin",
+                        "An earlier tier is not done, but the battery leaves no more time to wait.");
+            }
+        }
+    }
+
+    private void lock(StepContext context, String cluster) {
+        try {
+            transcript.write(() -> leases.takeFor(context.lease(), List.of(cluster)));
+        } catch (LeaseHeld raced) {
+            context.note(String.valueOf(raced.getMessage()));
+        }
+    }
+
+    /** Whether a turn still waits for its last moment. A question of the site would keep it from beginning. */
+    boolean awaitsLastMoment(StepContext context, Series series) {
+        return series.first(TurnState.WAITING).isPresent()
+                && lastMoment(context, series).map(LastMoment::batteryEnds).isPresent();
+    }
+
+    /** Returns empty unless the site goes down with go-on. */
+    private Optional<LastMoment> lastMoment(StepContext context, Series series) {
+        if (!battery.goesOn(context.runId())) {
+            return Optional.empty();
+        }
+        Map<String, Duration> durations = new HashMap<>();
+        series.turns().forEach(turn -> times.of(turn.name(), turn.turn().runbook(""))
+                .ifPresent(took -> durations.put(turn.name(), took)));
+        Optional<Instant> ends = battery.since(series.cluster())
+                .flatMap(failure -> context.cluster().battery().map(failure::plus));
+        return Optional.of(new LastMoment(ends.orElse(null), durations));
+    }
+
+    /** Whether another run still has the cluster of this turn. */
+    boolean isBusy(StepContext context, TurnProgress turn) {
+        return !turn.turn().hasOwnPlan() && !turns.holds(context, turn.name());
+    }
+
+    /** Ends a turn without a run if its cluster is off, or with go-on if it is silent. Returns whether it has. */
+    boolean endsWithoutRun(StepContext context, TurnProgress turn) {
+        Optional<List<Sighting>> silent = turns.ifAllSilent(context, turn.turn());
+        if (silent.isEmpty()) {
+            return false;
+        }
+        if (SiteTurns.areOff(silent.get())) {
+            context.note(turn.name() + " is off already, and counts as done.");
+            store.finish(context.runId(), turn.name());
+            return true;
+        }
+        // a live node may miss one probe
+        boolean isLeftOut = battery.goesOn(context.runId())
+                && turns.ifAllSilent(context, turn.turn()).isPresent();
+        if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {
+            record(context, turn, "leave-out", SILENT);
+        }
+        return isLeftOut;
+    }
+
+    private void record(StepContext context, TurnProgress turn, String choice, String why) {
+        String comment = turn.name() + ": " + why;
+        transcript.write(() -> transcript.recordSteering(
+                context.runId(),
+                Starter.IN_ADVANCE,
+                Starter.QUIESCE,
+                choice,
+                comment,
+                event -> event.withCluster(turn.name())));
+        context.note(comment);
+    }
+}

@@ -1,0 +1,206 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.Site;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.series.Listing;
+import io.quiesce.run.series.Turn;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.children.SeriesOrder.Tiers;
+import io.quiesce.steps.machines.ShutdownNodes;
+import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Sighting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Lists the clusters of a site as the turns of a series, and prepares their plans for the site's approver. */
+@Component
+final class SiteTurns {
+
+    private final Inventory inventory;
+    private final ReadOnlyStarts starts;
+    private final Originals runbooks;
+    private final Plans plans;
+    private final DeployedDiagram diagrams;
+    private final Leases leases;
+    private final Battery battery;
+    private final ShutdownNodes nodes;
+    private final OpenChanges changes;
+
+    SiteTurns(
+            Inventory inventory,
+            ReadOnlyStarts starts,
+            Originals runbooks,
+            Plans plans,
+            DeployedDiagram diagrams,
+            Leases leases,
+            Battery battery,
+            ShutdownNodes nodes,
+            OpenChanges changes) {
+        this.inventory = inventory;
+        this.starts = starts;
+        this.runbooks = runbooks;
+        this.plans = plans;
+        this.diagrams = diagrams;
+        this.leases = leases;
+        this.battery = battery;
+        this.nodes = nodes;
+        this.changes = changes;
+    }
+
+    Listing list(StepContext context, SeriesOrder order) {
+        Lease lease = context.lease();
+        List<List<String>> tiers =
+                inventory.site(lease.cluster()).map(Site::tiers).orElse(List.of());
+        List<Turn> turns = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>();
+        for (int place = 1; place <= tiers.size(); place++) {
+            int tier = order.tiers() == Tiers.REVERSED ? tiers.size() + 1 - place : place;
+            for (String name : tiers.get(tier - 1)) {
+                Cluster cluster = inventory.require(name);
+                String runbook = cluster.stack().id() + "-" + order.runbook();
+                Turn turn = Turn.ofCluster(name, tier, runbook);
+                Optional<Finding> untouched = whyNot(cluster, runbook, lease);
+                Optional<Finding> late = untouched.isEmpty() ? whyLate(context, turn) : Optional.empty();
+                untouched.or(() -> late).ifPresent(findings::add);
+                late.flatMap(any -> stillInEffect(name)).ifPresent(findings::add);
+                if (untouched.isEmpty()) {
+                    turns.add(late.isPresent() ? turn.plannedLate() : turn);
+                }
+            }
+        }
+        if (turns.isEmpty()) {
+            findings.add(
+                    tiers.isEmpty()
+                            ? Finding.blocks(lease.runbook(), SiteCode.NO_SITE, lease.cluster())
+                            : Finding.blocks(lease.cluster(), SiteCode.NO_CLUSTER));
+        }
+        return new Listing(order.runbook(), turns, List.of(), findings);
+    }
+
+    /** With go-on no cluster waits for the checks of another. Nor does the site for a cluster that is still busy. */
+    private Optional<Finding> whyLate(StepContext context, Turn turn) {
+        boolean isBusy = leases.ofRunIfAny(context.runId()).isPresent() && !holds(context, turn.name());
+        if (isBusy || battery.goesOn(context.runId())) {
+            return Optional.of(Finding.informs(turn.name(), SiteCode.PLANNED_LATE));
+        }
+        return ifAllSilent(context, turn).filter(SiteTurns::areOff).isPresent()
+                ? Optional.of(Finding.informs(turn.name(), SiteCode.OFF_ALREADY))
+                : Optional.empty();
+    }
+
+    /** Without a plan of its own, nothing else would name the cluster's open changes. */
+    private Optional<Finding> stillInEffect(String cluster) {
+        List<String> texts =
+                changes.of(cluster).stream().map(OpenChange::text).sorted().toList();
+        return texts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.informs(cluster, OpenChangeCode.STILL_IN_EFFECT, texts));
+    }
+
+    boolean holds(StepContext context, String cluster) {
+        return leases.of(cluster)
+                .filter(held -> held.runId().equals(context.runId()))
+                .isPresent();
+    }
+
+    static boolean areOff(List<Sighting> nodes) {
+        return nodes.stream().allMatch(Sighting::isProvedOff);
+    }
+
+    /** Returns the state of the nodes that the turn would power off, if it is a shutdown and none of them answers. */
+    Optional<List<Sighting>> ifAllSilent(StepContext context, Turn turn) {
+        boolean backendToo = "true".equals(context.lease().settings().get("powerOffBackend"));
+        return inventory
+                .cluster(turn.name())
+                .filter(cluster -> cluster.stack().shutdownRunbook().equals(turn.runbook("")))
+                .flatMap(cluster -> nodes.ifAllSilent(nodes.of(cluster, backendToo), context.runner()));
+    }
+
+    private Optional<Finding> whyNot(Cluster cluster, String runbook, Lease lease) {
+        if (LeaveOut.of(lease).has(cluster.name())) {
+            return Optional.of(Finding.needsConsent(cluster.name(), SiteCode.LEFT_OUT));
+        }
+        if (!starts.isDeployed(runbook)) {
+            // a warning that never goes away would hide each new one from a scheduled readiness check
+            FindingSeverity severity =
+                    lease.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
+            return Optional.of(
+                    runbook.equals(cluster.stack().shutdownRunbook())
+                            ? Finding.of(severity, cluster.name(), SiteCode.STAYS_ON, runbook)
+                            : Finding.informs(cluster.name(), SiteCode.STAYS_AS_IT_IS, runbook));
+        }
+        return starts.furtherFields(runbook, cluster.name()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.blocks(cluster.name(), SiteCode.NEEDS_FORM, runbook));
+    }
+
+    /** Returns those settings of the site's run that the runbook of a cluster takes. */
+    Map<String, String> settingsFor(String runbook, Lease site) {
+        Map<String, String> settings = new HashMap<>(site.settings());
+        settings.remove(LeaveOut.SETTING);
+        settings.keySet().removeIf(name -> runbooks.startOf(runbook)
+                .filter(start -> start.takes(name))
+                .isEmpty());
+        return settings;
+    }
+
+    /** @param parts the plans of the clusters, in the order of their turns */
+    List<ChildPlan> forSite(List<ChildPlan> parts, SeriesOrder order) {
+        return parts.stream()
+                .map(part -> {
+                    List<Node> gone = parts.stream()
+                            .filter(other ->
+                                    order.tiers() == Tiers.AS_LISTED && SitePlan.tier(other) < SitePlan.tier(part))
+                            .flatMap(other -> nodesOf(other).stream())
+                            .toList();
+                    return SitePlan.qualified(new EarlierTiers(gone, nodesOf(part)).noted(part));
+                })
+                .toList();
+    }
+
+    private List<Node> nodesOf(ChildPlan part) {
+        return inventory.require(part.turn().name()).nodes();
+    }
+
+    PlanView view(Lease lease, List<ChildPlan> parts, List<Finding> findings) {
+        String title = "%s, %s".formatted(diagrams.of(lease.runId()).name(), lease.cluster());
+        List<String> untouched = inventory.site(lease.cluster()).stream()
+                .flatMap(site -> site.clusters().stream())
+                .filter(name ->
+                        parts.stream().noneMatch(part -> part.turn().name().equals(name)))
+                .toList();
+        return SitePlan.view(
+                PlanView.of(lease, title, List.of(), findings), parts, untouched, part -> viewOf(lease, part));
+    }
+
+    private PlanView viewOf(Lease lease, ChildPlan part) {
+        if (!part.turn().hasOwnPlan()) {
+            return PlanView.of(lease, part.turn().name(), List.of(), List.of());
+        }
+        StoredView stored =
+                StoredView.in(plans.of(part.run().runId()).orElseThrow().body()).orElseThrow();
+        return Json.read("the plan of a child run", stored.whole(), PlanView.class);
+    }
+}

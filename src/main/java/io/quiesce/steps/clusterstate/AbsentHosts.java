@@ -1,0 +1,47 @@
+package io.quiesce.steps.clusterstate;
+
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** The hosts that did not answer <i>Check hosts</i>. Later checks spare them, so a dead host costs one timeout in all. */
+@Component
+public final class AbsentHosts {
+
+    private static final String OFF = "hostsOff";
+
+    private final RunValues values;
+
+    AbsentHosts(RunValues values) {
+        this.values = values;
+    }
+
+    void keep(String runId, List<String> off, List<String> silent) {
+        values.keep(runId, OFF, off);
+        values.keep(
+                runId,
+                SkippedHosts.ABSENT,
+                Stream.concat(off.stream(), silent.stream()).toList());
+    }
+
+    /** Returns the hosts that are known to be off. */
+    public List<String> off(StepContext context) {
+        return values.kept(context.runId(), OFF);
+    }
+
+    /** Whether a host that does not answer may be on, and still serve data to others. */
+    public boolean isAnySilent(StepContext context) {
+        return !off(context).containsAll(values.kept(context.runId(), SkippedHosts.ABSENT));
+    }
+
+    /** Returns the other hosts, in the order of the inventory. Without <i>Check hosts</i> that is all. */
+    public List<String> answering(StepContext context) {
+        List<String> absent = values.kept(context.runId(), SkippedHosts.ABSENT);
+        return context.cluster().nodeNames().stream()
+                .filter(host -> !absent.contains(host))
+                .toList();
+    }
+}

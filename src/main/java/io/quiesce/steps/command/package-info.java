@@ -1,5 +1,0 @@
-/** The steps that run an editor's commands: once, with checks before and after, or repeatedly in a wait. */
-@NullMarked
-package io.quiesce.steps.command;
-
-import org.jspecify.annotations.NullMarked;

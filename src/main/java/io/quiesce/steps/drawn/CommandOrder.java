@@ -1,0 +1,238 @@
+package io.quiesce.steps.drawn;
+
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.Excerpt;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.SkippedHosts;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A parsed and validated command of a diagram, with the rules for judging its results. Pure.
+ *
+ * <p>A read holds a thread and a connection until it ends, so it gets ten minutes at the most. An act runs detached
+ * while the step polls it, so it may take days.
+ *
+ * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
+ * @param line the command line, with placeholders for the {@code values}
+ * @param within the time limit, retries included
+ * @param acts whether the command changes something; such a command is detached and started only once
+ * @param pace how many nodes run it at a time, and the checks before and after
+ */
+public record CommandOrder(
+        List<Target> targets,
+        String line,
+        Map<String, List<String>> values,
+        Duration within,
+        boolean acts,
+        CommandPace pace,
+        ExpectedResult expected) {
+
+    /** The placeholder for the name of the target node. */
+    public static final String EACH = "each";
+
+    /** The longest that one call waits for an act before the step polls again. No thread is held for hours. */
+    private static final Duration SLICE = Duration.ofMinutes(1);
+
+    /** The minimum timeout. Lets the step fetch a result after the time limit, for example after a crash. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration CHECK_DEADLINE = Duration.ofMinutes(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final String ID = "run-command";
+    static final String SKIPPING = "Whatever the command was for is not known to be so on these nodes.";
+
+    private static final int MAX_OUTPUT = 2800;
+    private static final int MIN_OUTPUT = 200;
+
+    public CommandOrder {
+        targets = List.copyOf(targets);
+        values = Map.copyOf(values);
+    }
+
+    /**
+     * Returns a copy without the nodes left out at the start of the run. An act may end up with no targets.
+     *
+     * @throws StepRefused if no node remains to answer a read or a check
+     */
+    CommandOrder without(LeaveOut leaveOut) {
+        List<Target> left = leaveOut.remainingTargets(targets);
+        List<Target> asked = leaveOut.remainingTargets(pace.askedOn());
+        if ((left.isEmpty() && !acts) || (asked.isEmpty() && !pace.askedOn().isEmpty())) {
+            throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out when the run was started.");
+        }
+        CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
+        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+    }
+
+    /** Returns a copy without the hosts that people have skipped, unless only they could give what the run needs. */
+    CommandOrder withoutSkipped(Set<String> skipped) {
+        boolean needsOne = pace.isAny() || expected.keepAs().isPresent();
+        List<Target> left =
+                needsOne ? SkippedHosts.candidates(skipped, targets) : SkippedHosts.without(skipped, targets);
+        CommandPace remainingPace = new CommandPace(
+                pace.atOnce(), pace.before(), pace.after(), SkippedHosts.candidates(skipped, pace.askedOn()));
+        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+    }
+
+    /** The command and its checks, as written. */
+    List<String> lines() {
+        return Stream.of(Optional.of(line), pace.before(), pace.after())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Fills in the placeholders of a line for one node. */
+    String filled(String line, Target target) {
+        Map<String, List<String>> here = new HashMap<>(values);
+        here.put(EACH, List.of(target.node()));
+        try {
+            return FilledLine.of(line).with(here);
+        } catch (IllegalArgumentException unusable) {
+            throw refusal(INVALID_INPUT, CommandInputs.lineFault(line, unusable));
+        }
+    }
+
+    static StepRefused refusal(FailureReason reason, String why) {
+        return new StepRefused(Failure.of(reason, Step.nameOf(RunCommand.class), "Nothing was sent. " + why)
+                .skippedBy(SKIPPING));
+    }
+
+    /**
+     * Builds the command for one node. An act has the same id in every round and after a crash, so it is started once
+     * and then only polled.
+     *
+     * @param waited how much of the time limit is used up
+     */
+    Command command(Target target, Duration waited) {
+        Duration deadline = Collections.max(List.of(within.minus(waited), MIN_TIMEOUT));
+        if (!acts) {
+            return Command.read(ID, filled(line, target), deadline);
+        }
+        Command change = Command.act(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)));
+        boolean isParsed =
+                expected.keepAs().isPresent() && !expected.answer().how().equals(AnswerForm.CODE);
+        return isParsed ? change : change.inHostLocale();
+    }
+
+    /** @param when {@code before} or {@code after} */
+    Command check(String when, String checkLine, Target about) {
+        return Command.read("check-" + when + "-" + about.node(), filled(checkLine, about), CHECK_DEADLINE);
+    }
+
+    /** Returns the nodes where the command did not end as expected, each with the reason. */
+    Map<Target, String> problems(Map<Target, CommandResult> results) {
+        Map<Target, String> problems = new TreeMap<>();
+        results.forEach((target, result) -> {
+            if (!isExpected(result)) {
+                problems.put(target, problem(result));
+            }
+        });
+        return problems;
+    }
+
+    boolean isExpected(CommandResult result) {
+        return result instanceof Exited exited && expected.exitCodes().contains(exited.code());
+    }
+
+    private String problem(CommandResult result) {
+        return acts && result instanceof TimedOut
+                ? "it has not ended within %s, and may go on".formatted(Durations.text(within))
+                : Reading.endingText(result);
+    }
+
+    /** Whether mode {@code any} stops at this node: an act may have begun, or a read got an answer, even a no. */
+    boolean isFinal(CommandResult result) {
+        return acts
+                ? !(result instanceof NotStarted)
+                : isExpected(result) || (result instanceof Exited exited && exited.isAnswer());
+    }
+
+    /** Whether another try may change the result: a node may come back, or an act may still be running. */
+    boolean isOpen(Map<Target, CommandResult> results, Duration waited) {
+        return waited.compareTo(within) < 0 && results.values().stream().anyMatch(this::mayChange);
+    }
+
+    private boolean mayChange(CommandResult result) {
+        return result instanceof ConnectionLost
+                || (acts && result instanceof TimedOut)
+                || (result instanceof NotStarted unsent && unsent.reason().mayPass());
+    }
+
+    /** Half of the time waited so far, within bounds. An hour of waiting adds about 120 transcript lines. */
+    static Duration pause(Duration waited) {
+        return Pauses.after(waited.multipliedBy(5), MIN_TIMEOUT, MAX_PAUSE);
+    }
+
+    /** Returns the failure for these results, with an excerpt of each failed node's output. */
+    Failure failure(Map<Target, CommandResult> results) {
+        Map<Target, String> problems = problems(results);
+        int longest = Math.max(MIN_OUTPUT, MAX_OUTPUT / problems.size());
+        Map<Target, String> excerpts = new TreeMap<>();
+        results.forEach((target, result) -> {
+            String output = output(result);
+            if (problems.containsKey(target) && !output.isEmpty()) {
+                excerpts.put(target, target.node() + ":\n" + Excerpt.of(output, longest));
+            }
+        });
+        List<String> mayStillRun = results.entrySet().stream()
+                .filter(result ->
+                        acts && !(result.getValue() instanceof NotStarted) && !HeldActs.hasEnded(result.getValue()))
+                .map(result -> result.getKey().node())
+                .sorted()
+                .toList();
+        Target first = Collections.min(problems.keySet());
+        return failureOn(Failures.reasonOf(Objects.requireNonNull(results.get(first))), problems)
+                .withCommand(filled(line, first), String.join("\n", excerpts.values()))
+                .withUnclear(mayStillRun);
+    }
+
+    Failure failureOn(FailureReason reason, Map<Target, String> problems) {
+        return Failures.onNodes(reason, Step.nameOf(RunCommand.class), problems, SKIPPING)
+                .withCommand(filled(line, Collections.min(problems.keySet())), "");
+    }
+
+    private static String output(CommandResult result) {
+        if (result instanceof Exited exited) {
+            return text(exited.out(), exited.err());
+        }
+        if (result instanceof TimedOut timedOut) {
+            return text(timedOut.out(), timedOut.err());
+        }
+        return result instanceof ConnectionLost lost ? text(lost.out(), lost.err()) : "";
+    }
+
+    private static String text(Output out, Output err) {
+        return (out.text().strip() + "\n" + err.text().strip()).strip();
+    }
+}

@@ -1,0 +1,125 @@
+package io.quiesce.steps.drawn;
+
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RunScope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the inputs of a command step. Pure. */
+final class CommandOrderReader {
+
+    private static final int MAX_LINE = 3900;
+
+    private CommandOrderReader() {}
+
+    /**
+     * Returns the order for all selected nodes, even those that the run leaves out.
+     *
+     * @param values the values of the placeholders, by name
+     * @throws StepRefused if an input is missing or invalid; nothing is sent then
+     */
+    static CommandOrder read(StepContext context, RunScope scope, Map<String, List<String>> values) {
+        boolean acts = isFirstOf(context.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
+        List<Target> targets = targets(context.inputs().getOrDefault("nodes", ""), scope);
+        String line = line(context.inputs().getOrDefault("command", ""));
+        Duration within = within(context.inputs().getOrDefault("within", "PT1M"), acts);
+        Set<Integer> exitCodes = exitCodes(context.inputs().getOrDefault("exitCodes", "0"));
+        boolean raises = isFirstOf(context.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note");
+        CommandPace pace = pace(context, scope);
+        String how = matching("answer", context.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
+        Optional<String> keepAs = unlessBlank(context.inputs().get("keepAs")).map(String::strip);
+        ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
+        CommandOrder order = new CommandOrder(targets, line, values, within, acts, pace, expected);
+        // a line that cannot be filled in is refused before the first node gets its command
+        for (String sent : order.lines()) {
+            targets.forEach(target -> order.filled(sent, target));
+            CommandInputs.valueFault(sent, scope, values).ifPresent(CommandOrderReader::refuse);
+        }
+        return order;
+    }
+
+    private static CommandPace pace(StepContext context, RunScope scope) {
+        String askOn = context.inputs().getOrDefault("askOn", "");
+        return new CommandPace(
+                matching("atOnce", context.inputs().getOrDefault("atOnce", CommandPace.ALL), CommandPace.PATTERN),
+                unlessBlank(context.inputs().get("before")).map(CommandOrderReader::line),
+                unlessBlank(context.inputs().get("after")).map(CommandOrderReader::line),
+                askOn.isBlank() ? List.of() : targets(askOn, scope));
+    }
+
+    private static Optional<String> unlessBlank(@Nullable String text) {
+        return text == null || text.isBlank() ? Optional.empty() : Optional.of(text);
+    }
+
+    private static List<Target> targets(String selector, RunScope scope) {
+        scope.refusal(selector).ifPresent(why -> {
+            throw CommandOrder.refusal(NO_NODE_SELECTED, why);
+        });
+        return scope.targets(scope.selectedNodes(selector));
+    }
+
+    private static Duration within(String text, boolean acts) {
+        CommandInputs.withinFault(text, acts).ifPresent(fault -> refuse(fault + "."));
+        return Duration.parse(text);
+    }
+
+    private static Set<Integer> exitCodes(String text) {
+        if (!text.matches(CommandInputs.EXIT_CODES)) {
+            throw refusal("'exitCodes' is '%s', expected numbers from 0 to 255 separated by commas.".formatted(text));
+        }
+        CommandInputs.exitCodeFault(text).ifPresent(fault -> refuse(fault + "."));
+        return CommandInputs.numbers(text).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static StepRefused refusal(String why) {
+        return CommandOrder.refusal(INVALID_INPUT, why);
+    }
+
+    private static void refuse(String why) {
+        throw refusal(why);
+    }
+
+    private static String line(String line) {
+        if (line.isBlank()) {
+            throw refusal("No command is given.");
+        }
+        if (line.length() > MAX_LINE) {
+            throw refusal("The command has %d characters, expected %d at the most.".formatted(line.length(), MAX_LINE));
+        }
+        if (line.contains("\n") || line.contains("\r")) {
+            throw refusal("The command has several lines, expected one: '%s'.".formatted(line));
+        }
+        if (line.contains("${") || line.contains("#{")) {
+            throw refusal("The command holds '${' or '#{', which the engine would replace: '%s'.".formatted(line));
+        }
+        return line.strip();
+    }
+
+    private static String matching(String name, String given, String pattern) {
+        String value = given.strip();
+        if (!value.matches(pattern)) {
+            throw refusal("'%s' is '%s', expected %s.".formatted(name, value, pattern));
+        }
+        return value;
+    }
+
+    /** Returns true for {@code one} and false for {@code other}, and refuses any other word. */
+    private static boolean isFirstOf(String word, String input, String one, String other) {
+        if (!word.equals(one) && !word.equals(other)) {
+            throw refusal("'%s' is '%s', expected %s or %s.".formatted(input, word, one, other));
+        }
+        return word.equals(one);
+    }
+}

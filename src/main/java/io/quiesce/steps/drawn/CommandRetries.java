@@ -1,0 +1,134 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.CommandProgress;
+import io.quiesce.steps.support.FailedTry;
+import io.quiesce.steps.support.RunValues;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Carries what a failed try of a change has done, or still does, over to the next try.
+ *
+ * <p>The next visit of the task with the same command is a retry, however the diagram leads there, unless a person
+ * skipped the failure. Read-only commands always start afresh.
+ */
+@Component
+final class CommandRetries {
+
+    /** The choice with which a person waits for running copies, and has nothing sent again. */
+    private static final String WAIT = "wait";
+
+    /** How long one round waits for an earlier copy. Short, so that it does not hold up the other nodes. */
+    private static final Duration POLL = Duration.ofSeconds(3);
+
+    private final RunValues values;
+    private final HeldActs held;
+    private final Decisions decisions;
+
+    CommandRetries(RunValues values, HeldActs held, Decisions decisions) {
+        this.values = values;
+        this.held = held;
+        this.decisions = decisions;
+    }
+
+    /** Returns the progress of this piece of work. A retry begins where the failed try ended. */
+    CommandProgress progress(StepContext context, CommandOrder order, CommandChecks checks) {
+        return values.progress(context)
+                .or(() -> values.failedTry(context.runId(), key(context, order))
+                        .flatMap(failed -> resume(context, order, checks, failed)))
+                .orElse(CommandProgress.from(context.since()));
+    }
+
+    private Optional<CommandProgress> resume(
+            StepContext context, CommandOrder order, CommandChecks checks, FailedTry failed) {
+        Optional<Decision> decision = decisions.latest(context.runId(), failed::isAnsweredBy);
+        if (decision.filter(made -> made.is(Decision.SKIP)).isPresent()) {
+            return Optional.empty();
+        }
+        CommandProgress progress = decision.filter(made -> made.is(WAIT)).isPresent()
+                ? failed.progress().retried(context.since(), List.of(), failed.nodes())
+                : failed.progress().retried(context.since(), withoutEffect(order, checks, failed), List.of());
+        values.keep(context, progress);
+        List<String> finished = Stream.concat(progress.done().stream(), progress.exited().keySet().stream())
+                .sorted()
+                .toList();
+        if (!finished.isEmpty()) {
+            context.note("'%s' is not sent again to %s, where it has finished."
+                    .formatted(order.line(), Naming.all(finished)));
+        }
+        return Optional.of(progress);
+    }
+
+    /** The failed nodes where the command ended as expected, and the check after it still says no. */
+    private static List<String> withoutEffect(CommandOrder order, CommandChecks checks, FailedTry failed) {
+        List<Target> doubtful = order.targets().stream()
+                .filter(target -> failed.nodes().contains(target.node()))
+                .filter(target -> failed.progress().exited().containsKey(target.node()))
+                .toList();
+        return checks.after(doubtful).entrySet().stream()
+                .filter(check -> !check.getValue().isSilence())
+                .map(check -> check.getKey().node())
+                .toList();
+    }
+
+    /** Returns the result that an earlier try supplies for the node; empty if the command is to be sent there. */
+    Optional<CommandResult> earlierResult(
+            StepContext context, CommandOrder order, CommandProgress progress, Target target) {
+        Optional<CommandResult> earlier = held.awaitEarlier(context, target, order.line(), POLL);
+        if (earlier.filter(result -> !HeldActs.hasEnded(result)).isPresent()) {
+            return earlier;
+        }
+        // a copy with other values, which somebody skipped, is waited for but has not done this command's work
+        if (progress.isRetry()
+                && earlier.filter(order::isExpected).isPresent()
+                && held.earlierHasLine(context, target, order.line(), order.filled(order.line(), target))) {
+            return earlier;
+        }
+        if (!progress.onlyAwaited().contains(target.node())) {
+            return Optional.empty();
+        }
+        String ending = earlier.map(Reading::endingText).orElse("it failed before");
+        return Optional.of(new NotStarted(
+                Reason.CANCELLED,
+                "there is nothing left to wait for (%s), and only a retry sends it again".formatted(ending)));
+    }
+
+    /** Starts or polls the change, so that a later try can find it. */
+    CommandResult send(StepContext context, CommandOrder order, Target target, Duration waited) {
+        return held.run(context, target, order.line(), order.command(target, waited));
+    }
+
+    /** Stores a failed try for the next one, or forgets the last failure once the command is over. */
+    void ended(StepContext context, CommandOrder order, CommandProgress progress, Optional<Failure> failure) {
+        Instant now = context.now().truncatedTo(ChronoUnit.MILLIS);
+        values.keepFailedTry(
+                context.runId(),
+                key(context, order),
+                failure.map(failed -> new FailedTry(now, failed.objects(), progress)));
+    }
+
+    /** All calls of a phase share its task, so the nodes and the lines that they get belong to the key. */
+    private static String key(StepContext context, CommandOrder order) {
+        List<String> lines = order.targets().stream()
+                .map(target -> target.node() + " " + order.filled(order.line(), target))
+                .toList();
+        return Sha256.of(context.step() + "\n" + String.join("\n", lines));
+    }
+}

@@ -1,0 +1,283 @@
+package io.quiesce.steps.drawn;
+
+import static io.quiesce.steps.drawn.CommandChecks.reasons;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_AFTER_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_BEFORE_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
+
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.drawn.CommandChecks.FailedCheck;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.CommandProgress;
+import io.quiesce.steps.support.RunValues;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+/** Runs a command of a diagram, turn by turn: on all nodes together, on some at a time, or on one that answers. */
+@Component
+final class CommandTurns {
+
+    private static final String LEFT_ALONE =
+            "The command was not sent to these nodes, nor to any other that still waited for it.";
+    private static final String NOT_SENT_TO_OTHERS = " It was not sent to the nodes whose turn had not come.";
+
+    private final RunValues values;
+    private final CommandRetries retries;
+    private final DrawnChanges changes;
+
+    CommandTurns(RunValues values, CommandRetries retries, DrawnChanges changes) {
+        this.changes = changes;
+        this.values = values;
+        this.retries = retries;
+    }
+
+    /**
+     * The result of one round.
+     *
+     * @param again how long to wait until the next round; empty when the command is over
+     * @param failure why the command ended early; empty if it did not
+     * @param answers the answers of the nodes where the command ended as expected
+     */
+    record Round(Optional<Duration> again, Optional<Failure> failure, Map<String, List<String>> answers) {
+
+        private static Round again(Duration pause) {
+            return new Round(Optional.of(pause), Optional.empty(), Map.of());
+        }
+
+        private static Round failed(Failure failure) {
+            return new Round(Optional.empty(), Optional.of(failure), Map.of());
+        }
+
+        private static Round over(CommandProgress progress) {
+            return new Round(Optional.empty(), Optional.empty(), progress.answers());
+        }
+    }
+
+    Round next(StepContext context, CommandOrder order, RunScripts scripts) {
+        CurrentTurn turn = new CurrentTurn(context.with(scripts.runner()), order, scripts);
+        Round round = turn.take();
+        if (order.acts() && round.again().isEmpty()) {
+            retries.ended(context, order, turn.progress, round.failure());
+        }
+        return round;
+    }
+
+    /** One round of work on the nodes whose turn it is. */
+    private final class CurrentTurn {
+
+        private final StepContext context;
+        private final CommandOrder order;
+        private final RunScripts scripts;
+        private final CommandChecks checks;
+        private CommandProgress progress;
+
+        CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
+            this.scripts = scripts;
+            this.context = context;
+            this.order = order;
+            this.checks = new CommandChecks(order, scripts, context.fanOut());
+            this.progress = retries.progress(context, order, checks);
+        }
+
+        Round take() {
+            CommandPace pace = order.pace();
+            List<Target> turn = pace.turn(order.targets(), progress);
+            if (turn.isEmpty()) {
+                return Round.over(progress);
+            }
+            Map<Target, CommandResult> known = order.acts() ? withoutSending(turn) : Map.of();
+            List<Target> open = pace.isAny() && !known.isEmpty() ? List.of() : without(turn, names(known.keySet()));
+            Map<Target, FailedCheck> refused = checks.before(without(open, progress.begun()));
+            List<Target> allowed = without(open, names(refused.keySet()));
+            Duration waited = Duration.between(progress.since(), context.now());
+            boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
+            return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
+        }
+
+        /** The results for the nodes that get no command now: it has finished there, or an earlier copy still runs. */
+        private Map<Target, CommandResult> withoutSending(List<Target> turn) {
+            Map<Target, CommandResult> known = new LinkedHashMap<>();
+            List<Target> unfinished = without(turn, progress.exited().keySet());
+            over(
+                            without(unfinished, progress.begun()),
+                            target -> retries.earlierResult(context, order, progress, target))
+                    .forEach((target, earlier) -> earlier.ifPresent(result -> known.put(target, result)));
+            keepExits(known);
+            Exited asExpected = new Exited(Collections.min(order.expected().exitCodes()), Output.EMPTY, Output.EMPTY);
+            without(turn, names(unfinished)).forEach(target -> known.put(target, asExpected));
+            return known;
+        }
+
+        /** Stores where a change has ended as expected, so that neither a poll nor a retry needs these nodes again. */
+        private void keepExits(Map<Target, CommandResult> results) {
+            Map<Target, CommandResult> good = new LinkedHashMap<>(results);
+            good.values().removeIf(result -> !order.acts() || !order.isExpected(result));
+            keep(progress.withExited(answers(good, new HashMap<>())));
+        }
+
+        private void keep(CommandProgress changed) {
+            if (!changed.equals(progress)) {
+                values.keep(context, changed);
+                progress = changed;
+            }
+        }
+
+        /** @param unreadable receives the nodes whose answer cannot be kept, with the reason */
+        private Map<String, List<String>> answers(Map<Target, CommandResult> good, Map<Target, String> unreadable) {
+            Map<String, List<String>> answers = new HashMap<>();
+            good.forEach((target, result) -> {
+                try {
+                    List<String> kept = progress.exited().get(target.node());
+                    answers.put(
+                            target.node(),
+                            kept != null ? kept : order.expected().valuesToKeep((Exited) result));
+                } catch (IllegalArgumentException unread) {
+                    unreadable.put(target, String.valueOf(unread.getMessage()));
+                }
+            });
+            return answers;
+        }
+
+        private Round sendAndJudge(List<Target> allowed, Map<Target, CommandResult> known, Duration waited) {
+            boolean isPoll = order.pace().isAny() && !progress.begun().isEmpty();
+            Map<Target, CommandResult> results = new LinkedHashMap<>(known);
+            results.putAll(order.pace().isAny() ? sendUntilOneAnswers(allowed, waited) : send(allowed, waited));
+            keepExits(results);
+            if (isPoll
+                    && progress.begun().isEmpty()
+                    && order.targets().size() > 1
+                    && waited.compareTo(order.within()) < 0) {
+                // the script has declined since the last round, and the other nodes have not been asked in this one
+                return Round.again(Duration.ZERO);
+            }
+            if (order.isOpen(results, waited)) {
+                return Round.again(CommandOrder.pause(waited));
+            }
+            return order.expected().raises() && !order.problems(results).isEmpty()
+                    ? failed(results.keySet(), order.failure(results))
+                    : checkAndEndTurn(results, waited);
+        }
+
+        /** A check that says no is final. An unanswered check is repeated within the command's time limit. */
+        private Round heldBack(Map<Target, FailedCheck> refused, Duration waited) {
+            if (waited.compareTo(order.within()) < 0
+                    && refused.values().stream().anyMatch(FailedCheck::isSilence)) {
+                return Round.again(CommandOrder.pause(waited));
+            }
+            if (order.expected().raises()) {
+                return Round.failed(
+                        order.failureOn(CHECK_BEFORE_FAILED, reasons(refused)).skippedBy(LEFT_ALONE));
+            }
+            note("was not sent", reasons(refused));
+            return endTurn(refused.keySet(), Map.of());
+        }
+
+        private Round checkAndEndTurn(Map<Target, CommandResult> results, Duration waited) {
+            Map<Target, String> bad = order.problems(results);
+            Map<Target, CommandResult> good = new LinkedHashMap<>(results);
+            good.keySet().removeAll(bad.keySet());
+            Map<Target, String> unclear = reasons(checks.after(good.keySet()));
+            if (!unclear.isEmpty() && waited.compareTo(order.within()) < 0) {
+                return Round.again(CommandOrder.pause(waited));
+            }
+            FailureReason reason = unclear.isEmpty() ? UNREADABLE_ANSWER : CHECK_AFTER_FAILED;
+            good.keySet().removeAll(unclear.keySet());
+            changes.succeeded(context, order, good.keySet());
+            Map<String, List<String>> answers = answers(good, unclear);
+            if (order.expected().raises() && !unclear.isEmpty()) {
+                return failed(results.keySet(), order.failureOn(reason, unclear));
+            }
+            unclear.putAll(bad);
+            note("did not end as expected", unclear);
+            return endTurn(results.keySet(), answers);
+        }
+
+        /** Warns that skipping this failure also skips the nodes whose turn has not come. */
+        private Round failed(Collection<Target> turn, Failure failure) {
+            CommandProgress after = progress.ended(progress.since(), names(turn), Map.of());
+            boolean isLast = order.pace().turn(order.targets(), after).isEmpty();
+            return Round.failed(isLast ? failure : failure.skippedBy(failure.whatSkipMeans() + NOT_SENT_TO_OTHERS));
+        }
+
+        private void note(String what, Map<Target, String> why) {
+            why.forEach((target, text) -> context.note(
+                    "%s: '%s' %s, and the run goes on: %s".formatted(target.node(), order.line(), what, text)));
+        }
+
+        /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
+        private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
+            CommandProgress after = progress.ended(context.now(), names(nodes), answers);
+            if (order.pace().turn(order.targets(), after).isEmpty()) {
+                return Round.over(after);
+            }
+            keep(after);
+            return Round.again(Duration.ZERO);
+        }
+
+        /** Tries the nodes in order until one answers. */
+        private Map<Target, CommandResult> sendUntilOneAnswers(List<Target> targets, Duration waited) {
+            Function<Target, CommandResult> ask = target ->
+                    Objects.requireNonNull(send(List.of(target), waited).get(target));
+            return scripts.firstAnswer(order.line(), targets, ask, order::isFinal);
+        }
+
+        private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
+            return order.acts()
+                    ? sendChange(targets, waited)
+                    : over(targets, target -> context.runner().run(target, order.command(target, waited)));
+        }
+
+        /** Records a change as begun before sending it, because the engine may be killed at any moment. */
+        private Map<Target, CommandResult> sendChange(List<Target> targets, Duration waited) {
+            List<String> earlier = progress.begun();
+            List<String> begun = new ArrayList<>(earlier);
+            begun.addAll(names(without(targets, earlier)));
+            changes.beforeSending(context, order, without(targets, earlier));
+            keep(progress.withBegun(begun));
+            Map<Target, CommandResult> results = over(targets, target -> retries.send(context, order, target, waited));
+            // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round
+            results.replaceAll(
+                    (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
+                            ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
+                            : result);
+            if (order.pace().isAny()) {
+                results.replaceAll((target, result) -> scripts.unlessDeclined(order.line(), result));
+            }
+            targets.stream()
+                    .filter(target -> results.get(target) instanceof NotStarted)
+                    .forEach(idle -> begun.remove(idle.node()));
+            keep(progress.withBegun(begun));
+            return results;
+        }
+
+        private <T> Map<Target, T> over(List<Target> targets, Function<Target, T> work) {
+            return targets.isEmpty() ? new LinkedHashMap<>() : context.fanOut().over(targets, work);
+        }
+    }
+
+    private static List<String> names(Collection<Target> targets) {
+        return targets.stream().map(Target::node).toList();
+    }
+
+    private static List<Target> without(List<Target> targets, Collection<String> nodes) {
+        return targets.stream().filter(target -> !nodes.contains(target.node())).toList();
+    }
+}

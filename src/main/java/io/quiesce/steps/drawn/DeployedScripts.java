@@ -1,0 +1,63 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Gives a step the scripts that were deployed with the runbook of its run. Thread-safe. */
+@Component
+public final class DeployedScripts {
+
+    private final DeployedDiagram diagrams;
+    private final RunValues values;
+    private final SkippedHosts skipped;
+    private final Battery battery;
+
+    DeployedScripts(DeployedDiagram diagrams, RunValues values, SkippedHosts skipped, Battery battery) {
+        this.diagrams = diagrams;
+        this.values = values;
+        this.skipped = skipped;
+        this.battery = battery;
+    }
+
+    public RunScripts of(StepContext context) {
+        return of(context, diagrams.of(context.runId()).runbook().scripts());
+    }
+
+    /** Like {@link #of(StepContext)}, for scripts that no diagram names. */
+    public RunScripts of(StepContext context, ScriptFiles scripts) {
+        return new RunScripts(context, scripts, () -> environment(context), values, stepName(context));
+    }
+
+    /** Returns the name that the plan has for the step; empty if that is not clear. */
+    private String stepName(StepContext context) {
+        List<String> names = diagrams.of(context.runId()).acts().stream()
+                .filter(act -> act.element().equals(context.step()))
+                .filter(act -> act.input("command")
+                        .equals(context.inputs().getOrDefault("command", "").strip()))
+                .map(DrawnAct::name)
+                .distinct()
+                .toList();
+        return names.size() == 1 ? names.get(0).replaceAll("\\s+", " ") : "";
+    }
+
+    private Map<String, String> environment(StepContext context) {
+        Set<String> names = new HashSet<>(skipped.of(context.runId()));
+        names.addAll(LeaveOut.of(context.lease()).names());
+        Map<String, String> variables = ScriptEnvironment.of(context.cluster(), context.runId(), names);
+        if (battery.goesOn(context.runId())) {
+            variables.put(ScriptEnvironment.GO_ON, "yes");
+        }
+        return variables;
+    }
+}

@@ -1,0 +1,84 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.changes.ChangeProperties;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.StepContext;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps the open changes that a diagram names in the properties {@code leaves} and {@code clears}. A command that one
+ * node runs for all is about the nodes of the run, or about the cluster if the run has none. Thread-safe.
+ */
+@Component
+public final class DrawnChanges {
+
+    private static final String WHOLE_CLUSTER = "";
+
+    private final OpenChanges changes;
+
+    DrawnChanges(OpenChanges changes) {
+        this.changes = changes;
+    }
+
+    void beforeSending(StepContext context, CommandOrder order, Collection<Target> targets) {
+        for (String phrase : ChangeProperties.leaves(context)) {
+            subjects(context, order, targets)
+                    .forEach(node -> changes.open(context, OpenChange.of(node, OpenChange.DRAWN, phrase, phrase)));
+        }
+    }
+
+    /** @param targets the nodes where the command has ended as expected, and passed its check */
+    void succeeded(StepContext context, CommandOrder order, Collection<Target> targets) {
+        clear(context, node -> subjects(context, order, targets).contains(node));
+    }
+
+    /**
+     * In a run without nodes of its own, one answer for the cluster counts for every node.
+     *
+     * @param ofEachNode whether each result has its node as its subject
+     */
+    public void checked(StepContext context, Collection<CheckResult> results, boolean ofEachNode) {
+        List<String> good = results.stream()
+                .filter(result -> result.status() == CheckStatus.OK)
+                .map(CheckResult::subject)
+                .toList();
+        if (ofEachNode) {
+            clear(context, good::contains);
+        } else if (!good.isEmpty()) {
+            clear(
+                    context,
+                    node -> nodesOfRun(context).map(own -> own.contains(node)).orElse(true));
+        }
+    }
+
+    private void clear(StepContext context, Predicate<String> isSeen) {
+        List<String> phrases = ChangeProperties.clears(context);
+        if (!phrases.isEmpty()) {
+            changes.closeIf(
+                    context,
+                    change -> change.is(OpenChange.DRAWN)
+                            && phrases.contains(change.phrase())
+                            && isSeen.test(change.node()));
+        }
+    }
+
+    private static List<String> subjects(StepContext context, CommandOrder order, Collection<Target> targets) {
+        return order.pace().isAny() && !targets.isEmpty()
+                ? nodesOfRun(context).orElse(List.of(WHOLE_CLUSTER))
+                : targets.stream().map(Target::node).toList();
+    }
+
+    private static Optional<List<String>> nodesOfRun(StepContext context) {
+        return Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
+                .map(NodeSelector::namesIn);
+    }
+}

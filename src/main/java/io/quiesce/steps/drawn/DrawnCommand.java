@@ -1,0 +1,165 @@
+package io.quiesce.steps.drawn;
+
+import static io.quiesce.steps.support.StepFailureReason.ANSWERS_DIFFER;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.planning.AnyPlan;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.SkippedHosts;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Runs a diagram's command line on nodes, for {@link RunCommand} and {@link ActByCommand}. */
+@Component
+public final class DrawnCommand {
+
+    private final RunValues values;
+    private final CommandTurns turns;
+    private final AnyPlan plans;
+    private final DeployedScripts scripts;
+    private final SkippedHosts skipped;
+    private final MayStop mayStop;
+    private final DeployedDiagram diagrams;
+    private final SentSteps steps;
+
+    DrawnCommand(
+            RunValues values,
+            CommandTurns turns,
+            AnyPlan plans,
+            DeployedScripts scripts,
+            SkippedHosts skipped,
+            MayStop mayStop,
+            DeployedDiagram diagrams,
+            SentSteps steps) {
+        this.values = values;
+        this.turns = turns;
+        this.plans = plans;
+        this.scripts = scripts;
+        this.skipped = skipped;
+        this.mayStop = mayStop;
+        this.diagrams = diagrams;
+        this.steps = steps;
+    }
+
+    /**
+     * @param bean the bean name of the step in the diagram
+     * @param variable maps the name of the answer to the process variable that gets it
+     */
+    Outcome run(StepContext context, String bean, UnaryOperator<String> variable) {
+        return askUnlessBegun(context, Step.nameOf(RunCommand.class), disrupted(context))
+                .orElseGet(() -> send(context, variable, () -> plans.require(context, bean)));
+    }
+
+    /** Sends the change of an earlier step again, to these nodes together, as the work of the step {@code stopAgain}. */
+    public Outcome repeat(StepContext context, DrawnAct change, List<Target> targets) {
+        Map<String, String> inputs = new HashMap<>(change.inputs());
+        inputs.keySet().retainAll(Set.of("command", "within", "exitCodes"));
+        inputs.put("acts", "yes");
+        inputs.put("nodes", targets.stream().map(Target::node).collect(Collectors.joining(",")));
+        return askUnlessBegun(context, change.name(), targets)
+                .orElseGet(() -> send(
+                        context.with(inputs),
+                        UnaryOperator.identity(),
+                        () -> plans.require(context, SharedSteps.STOP_AGAIN)));
+    }
+
+    /** Returns the nodes that the property {@code disrupts} of the step names. */
+    private List<Target> disrupted(StepContext context) {
+        List<DrawnAct> marked = diagrams.of(context.runId()).acts().stream()
+                .filter(act -> act.element().equals(context.step()))
+                .filter(act -> DrawnDisruption.selectorOf(act).isPresent())
+                .toList();
+        if (marked.isEmpty()) {
+            return List.of();
+        }
+        RunScope scope = RunScope.of(context);
+        List<String> path = steps.pathOf(context.workId());
+        return marked.stream()
+                .filter(act -> act.path().equals(path))
+                .flatMap(act -> DrawnDisruption.selectorOf(act).stream())
+                .flatMap(selector -> scope.targets(scope.remainingNodes(selector)).stream())
+                .toList();
+    }
+
+    /** A change that is under way is followed to its end, whatever has become of the cluster. */
+    private Optional<Outcome> askUnlessBegun(StepContext context, String step, List<Target> going) {
+        return going.isEmpty()
+                        || values.progress(context)
+                                .filter(progress -> !progress.begun().isEmpty())
+                                .isPresent()
+                ? Optional.empty()
+                : mayStop.ask(context, step, going);
+    }
+
+    private Outcome send(StepContext context, UnaryOperator<String> variable, Runnable requirePlanned) {
+        RunScope scope = RunScope.of(context);
+        CommandOrder order = CommandOrderReader.read(context, scope, values.of(scope))
+                .without(scope.leaveOut())
+                .withoutSkipped(skipped.of(context.runId()));
+        if (order.targets().isEmpty()) {
+            return keepAnswer(context, order, variable, List.of());
+        }
+        if (order.acts()) {
+            requirePlanned.run();
+        }
+        CommandTurns.Round round = turns.next(context, order, scripts.of(context));
+        if (round.again().isPresent()) {
+            return Outcome.again(round.again().get());
+        }
+        if (round.failure().isPresent()) {
+            return failed(context, order, variable, round.failure().get());
+        }
+        Set<List<String>> different = new HashSet<>(round.answers().values());
+        if (different.size() > 1) {
+            return failed(context, order, variable, disagreement(order, round.answers()));
+        }
+        return keepAnswer(
+                context, order, variable, different.stream().findFirst().orElse(List.of()));
+    }
+
+    private Outcome failed(StepContext context, CommandOrder order, UnaryOperator<String> variable, Failure failure) {
+        return Outcome.failed(failure, keepAnswer(context, order, variable, List.of()));
+    }
+
+    /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
+    private Outcome.Done keepAnswer(
+            StepContext context, CommandOrder order, UnaryOperator<String> variable, List<String> answer) {
+        Optional<String> name = order.expected().keepAs();
+        if (name.isEmpty()) {
+            return new Outcome.Done(Map.of(), Map.of());
+        }
+        values.keep(context.runId(), name.get(), answer);
+        return new Outcome.Done(Map.of(variable.apply(name.get()), String.join(" ", answer)), Map.of());
+    }
+
+    private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {
+        Map<Target, String> problems = new TreeMap<>();
+        for (Target target : order.targets()) {
+            List<String> answer = answers.get(target.node());
+            if (answer != null) {
+                problems.put(
+                        target, "it answered '%s', and the nodes do not agree".formatted(String.join(" ", answer)));
+            }
+        }
+        return order.failureOn(ANSWERS_DIFFER, problems);
+    }
+}

@@ -1,0 +1,97 @@
+package io.quiesce.steps.drawn;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.ShellLine;
+import io.quiesce.steps.drawn.AnswerForm.CommandAnswer;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How many things a node says are left to wait for. Pure.
+ *
+ * @param names those of them that the node has named
+ */
+record OutstandingWork(long number, List<String> names) {
+
+    private static final OutstandingWork NONE = new OutstandingWork(0, List.of());
+    private static final String NUMBER =
+            "(\\+?[0-9]{1,15}(\\.[0-9]{1,30})?([eE](-[0-9]{1,3}|\\+?0{0,2}[0-3]))?)|-0(\\.0+)?";
+
+    /** Programs that exit 1 when they find nothing. */
+    private static final Set<String> SEARCHES = Set.of(
+            "grep", "egrep", "fgrep", "zgrep", "rg", "pgrep", "pidof", "ps", "lsof", "fuser", "findmnt", "which");
+
+    /** Commands with which a line can exit 1 in silence before it has searched. */
+    private static final Set<String> TESTS = Set.of("[", "[[", "test", "false", "exit", "return", "mountpoint");
+
+    /**
+     * Reads the answer to a line.
+     *
+     * @param how as for {@link AnswerForm}
+     * @return empty if the command failed, so that it tells nothing
+     * @throws IllegalArgumentException if the answer is unreadable; the message ends a sentence
+     */
+    static Optional<OutstandingWork> of(String how, String line, Exited exited) {
+        if (how.equals(AnswerForm.CODE) && !exited.ok()) {
+            // even an exit by timeout(1) means "not yet"; a failure to run does not
+            return exited.hasRun()
+                    ? Optional.of(new OutstandingWork(1, List.of(Reading.endingText(exited))))
+                    : Optional.empty();
+        }
+        if (!exited.ok()) {
+            return foundNothing(how, line, exited) ? Optional.of(NONE) : Optional.empty();
+        }
+        boolean isEmptyList =
+                how.equals(AnswerForm.LINES) && exited.out().text().matches("\\s*(\\[\\s*]|\\{\\s*})\\s*");
+        return Optional.of(how.equals(AnswerForm.CODE) || isEmptyList ? NONE : count(new AnswerForm(how).of(exited)));
+    }
+
+    /**
+     * Many programs exit 1 when they fail, as ceph does without a quorum. So exit code 1 means "none" only without any
+     * error output, and only with a printed zero or from a program that is known to answer so.
+     */
+    private static boolean foundNothing(String how, String line, Exited exited) {
+        if (exited.code() != 1 || !exited.err().text().isBlank() || exited.out().truncated()) {
+            return false;
+        }
+        String printed = exited.out().text().strip();
+        ShellLine shell = ShellLine.of(line);
+        boolean isSearch = SEARCHES.contains(shell.lastProgram())
+                && shell.commands().stream().noneMatch(command -> TESTS.contains(command.get(0)));
+        // grep -c prints file:0 for each of several files
+        return (how.equals(AnswerForm.TEXT) && printed.equals("0"))
+                || (isSearch && printed.lines().allMatch(count -> count.matches("(.*:)?0")));
+    }
+
+    private static OutstandingWork count(CommandAnswer answer) {
+        String text = String.join("\n", answer.values());
+        if (answer.isList()) {
+            return named(answer.values());
+        }
+        if (text.matches(NUMBER)) {
+            long number = new BigDecimal(text).setScale(0, RoundingMode.UP).longValueExact();
+            return new OutstandingWork(number, List.of());
+        }
+        if (!text.startsWith("[") && !text.startsWith("{")) {
+            throw new IllegalArgumentException("it answered '%s', expected a number or a list".formatted(text));
+        }
+        JsonNode several = AnswerForm.document(text);
+        List<String> names = new ArrayList<>();
+        if (several.isObject()) {
+            several.fieldNames().forEachRemaining(names::add);
+        } else {
+            several.forEach(one -> names.add(AnswerForm.text(one)));
+        }
+        return named(names);
+    }
+
+    private static OutstandingWork named(List<String> names) {
+        return new OutstandingWork(names.size(), names);
+    }
+}

@@ -1,0 +1,131 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Script;
+import io.quiesce.core.command.ScriptCall;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.steps.support.RunValues;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the commands of a diagram in one round of a step, whether they name a script or not. Thread-safe. */
+public final class RunScripts {
+
+    /** With this exit code a script says "not here, and I changed nothing". It is EX_UNAVAILABLE of sysexits.h. */
+    static final int NOT_HERE = 69;
+
+    private final StepContext context;
+    private final ScriptFiles scripts;
+    private final Supplier<Map<String, String>> environment;
+    private final RunValues values;
+    private final String stepName;
+
+    /** Read from the database when the first script needs it. */
+    private @Nullable Map<String, String> shared;
+
+    RunScripts(
+            StepContext context,
+            ScriptFiles scripts,
+            Supplier<Map<String, String>> environment,
+            RunValues values,
+            String stepName) {
+        this.context = context;
+        this.scripts = scripts;
+        this.environment = environment;
+        this.values = values;
+        this.stepName = stepName;
+    }
+
+    /** The step's runner, which also brings a script to the node if a command begins with its name. */
+    public CommandRunner runner() {
+        return new WithScripts();
+    }
+
+    /**
+     * Asks one node after the other until one answers. A script goes first to the node that last answered a script of
+     * this run. Its exit code 69 is no answer.
+     *
+     * @param line the command as it is drawn
+     * @return the result of the node that answered, alone; else the results of all, in the order of asking
+     */
+    public Map<Target, CommandResult> firstAnswer(
+            String line, List<Target> nodes, Function<Target, CommandResult> ask, Predicate<CommandResult> isAnswer) {
+        boolean isScript = scripts.calledBy(line).isPresent();
+        String preferred = isScript ? values.lastToAnswer(context.runId()) : "";
+        List<Target> inOrder = nodes.stream()
+                .sorted(Comparator.comparing(node -> !node.node().equals(preferred)))
+                .toList();
+        Map<Target, CommandResult> results = new LinkedHashMap<>();
+        for (Target node : inOrder) {
+            CommandResult result = unlessDeclined(line, ask.apply(node));
+            if (!isDeclined(result) && isAnswer.test(result)) {
+                if (isScript && !results.isEmpty()) {
+                    values.answered(context.runId(), node.node());
+                }
+                return Map.of(node, result);
+            }
+            results.put(node, result);
+        }
+        return results;
+    }
+
+    /** Where one node answers for all, a script that exits 69 counts as never started. */
+    CommandResult unlessDeclined(String line, CommandResult result) {
+        return result instanceof Exited exited
+                        && exited.code() == NOT_HERE
+                        && scripts.calledBy(line).isPresent()
+                ? new NotStarted(Reason.NOT_HERE, Reading.endingText(exited))
+                : result;
+    }
+
+    static boolean isDeclined(CommandResult result) {
+        return result instanceof NotStarted unsent && unsent.reason() == Reason.NOT_HERE;
+    }
+
+    private synchronized ScriptCall call(Script script, Target target) {
+        if (shared == null) {
+            shared = environment.get();
+        }
+        Map<String, String> variables = new HashMap<>(shared);
+        variables.put(ScriptEnvironment.NODE, target.node());
+        return new ScriptCall(script, variables);
+    }
+
+    private final class WithScripts implements CommandRunner {
+
+        @Override
+        public CommandResult run(Target target, Command command) {
+            Command whole = scripts.calledBy(command.line())
+                    .map(script -> command.withScript(call(script, target)))
+                    .orElse(command);
+            boolean isUndescribed =
+                    whole.kind().isAct() && whole.purpose().text().isEmpty();
+            return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
+        }
+
+        @Override
+        public void forget(Target target, String id) {
+            context.runner().forget(target, id);
+        }
+
+        @Override
+        public CommandResult stop(Target target, String idPrefix) {
+            return context.runner().stop(target, idPrefix);
+        }
+    }
+}

@@ -1,0 +1,350 @@
+package io.quiesce.steps.drawn;
+
+import static io.quiesce.steps.support.StepFailureReason.ERROR_OUTPUT;
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.remote.hosts.CheckOutput;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.Excerpt;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Poll with the command",
+        internal = true,
+        version = 2,
+        text = "Asks nodes how much is left to wait for, with the command that the call of the phase"
+                + " Wait until names.",
+        check = CommandInputs.class,
+        parts = Drains.class,
+        inputs = {
+            @Described.Input(
+                    name = "nodes",
+                    label = "Nodes",
+                    group = "Where",
+                    text = "The nodes that may be asked. " + InputHelp.NODES,
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true,
+                    ofCall = true),
+            @Described.Input(
+                    name = "ask",
+                    label = "Which of them are asked?",
+                    group = "Where",
+                    text = "every: the wait ends when nothing is left on any of them. first: only the first node that "
+                            + "answers is asked, which suits a command that speaks for the whole cluster.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {SampleCommand.EVERY, "first"},
+                    defaultValue = SampleCommand.EVERY,
+                    ofCall = true),
+            @Described.Input(
+                    name = "command",
+                    label = "Command",
+                    group = "What",
+                    text = "A read-only command, which is run repeatedly. " + InputHelp.COMMAND,
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
+                    ofCall = true),
+            @Described.Input(
+                    name = "left",
+                    label = "What is left?",
+                    group = "What",
+                    text =
+                            "check: the objects that a check names, until it is OK. code: nothing once the command exits 0. text: the number that it prints. lines: the "
+                                    + "lines that it prints. /name/of/field: the number or the list in a field of the JSON "
+                                    + "document that it prints. 0.0, [] and {} mean that nothing is left, and so does grep or "
+                                    + "pgrep that finds nothing.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = AwaitedCheck.FORM + "|" + AnswerForm.PATTERN,
+                    message = "is neither check, code, text, lines nor the way to a field such as /a/b",
+                    defaultValue = "code",
+                    ofCall = true),
+            @Described.Input(
+                    name = "errorOutput",
+                    label = "Error output is",
+                    group = "What",
+                    text =
+                            "suspect: if the command says that nothing is left and also prints on standard error, a "
+                                    + "person is asked. harmless: the command prints there even when all is well, as ceph does.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {"suspect", SampleCommand.HARMLESS},
+                    defaultValue = "suspect",
+                    ofCall = true),
+            @Described.Input(
+                    name = "unit",
+                    label = "What is counted",
+                    group = "What",
+                    text = "In the plural, such as placement groups.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    defaultValue = "things",
+                    ofCall = true)
+        },
+        doneWhen = "drained")
+@Component
+final class SampleCommand implements Step {
+
+    static final String EVERY = "every";
+    static final String HARMLESS = "harmless";
+
+    /** Failures bear the name of the phase that an editor calls, not that of this step. */
+    private static final String PHASE_NAME = "Wait until";
+
+    private static final String SKIPPING = "The run goes on without knowing whether anything is left to wait for.";
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final int MAX_LINE_IN_NOTE = 200;
+
+    private final ChosenNodes nodes;
+    private final RunValues values;
+    private final Drains drains;
+    private final DeployedScripts deployed;
+    private final SkippedHosts skippedHosts;
+    private final DrawnChanges changes;
+
+    SampleCommand(
+            ChosenNodes nodes,
+            RunValues values,
+            Drains drains,
+            DeployedScripts deployed,
+            SkippedHosts skippedHosts,
+            DrawnChanges changes) {
+        this.changes = changes;
+        this.nodes = nodes;
+        this.values = values;
+        this.drains = drains;
+        this.deployed = deployed;
+        this.skippedHosts = skippedHosts;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        RunScope scope = RunScope.of(context);
+        List<Target> chosen = nodes.of(context, scope);
+        String line = context.input("command");
+        Map<String, List<String>> placeholders = values.of(scope);
+        RunScripts scripts = deployed.of(context);
+        Function<Target, CommandResult> ask =
+                target -> scripts.runner().run(target, command(line, target, placeholders));
+        CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
+            throw refusal(line, fault);
+        });
+        // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
+        chosen.forEach(target -> command(line, target, placeholders));
+        Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
+        Set<String> skipped = skippedHosts.of(context.runId());
+        if (poll.asksEvery() && !chosen.isEmpty()) {
+            List<Target> targets = SkippedHosts.without(skipped, chosen);
+            if (targets.isEmpty()) {
+                return drains.polled(context, poll.unit(), 0, List.of(), "");
+            }
+            context.fanOut().over(targets, ask).forEach(poll::add);
+        } else {
+            scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
+                    .forEach(poll::add);
+        }
+        return poll.outcome(chosen.size());
+    }
+
+    private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
+        Map<String, List<String>> here = new HashMap<>(placeholders);
+        here.put(CommandOrder.EACH, List.of(target.node()));
+        try {
+            return Command.read("wait-until", FilledLine.of(line).with(here), DEADLINE);
+        } catch (IllegalArgumentException unusable) {
+            throw refusal(line, CommandInputs.lineFault(line, unusable));
+        }
+    }
+
+    private static StepRefused refusal(String line, String why) {
+        return new StepRefused(Failure.of(INVALID_INPUT, PHASE_NAME, "Nothing was sent. " + why)
+                .withCommand(line, "")
+                .skippedBy(SKIPPING));
+    }
+
+    /** The answers of one sample. A call without {@code ask} or {@code errorOutput} is from a released diagram. */
+    private final class Poll {
+
+        private final StepContext context;
+        private final CheckOutput checkOutput;
+        private final Map<String, List<String>> placeholders;
+        private final Map<Target, CheckResult> checked = new TreeMap<>();
+        private final Map<Target, OutstandingWork> left = new TreeMap<>();
+        private final Map<Target, String> silent = new TreeMap<>();
+        private final Map<Target, String> withErrorOutput = new TreeMap<>();
+
+        Poll(StepContext context, CheckOutput checkOutput, Map<String, List<String>> placeholders) {
+            this.context = context;
+            this.checkOutput = checkOutput;
+            this.placeholders = placeholders;
+        }
+
+        private boolean awaitsCheck() {
+            return AwaitedCheck.FORM.equals(context.inputs().get("left"));
+        }
+
+        String unit() {
+            return context.inputs().getOrDefault("unit", "things");
+        }
+
+        boolean asksEvery() {
+            return context.inputs().containsKey("ask")
+                    && !"first".equals(context.inputs().get("ask"));
+        }
+
+        /** An unreadable answer counts, so that {@link #add} reports it. */
+        boolean isAnswer(CommandResult result) {
+            if (awaitsCheck()) {
+                return checkOutput.read("", "", result).status() != CheckStatus.UNKNOWN;
+            }
+            try {
+                return result instanceof Exited exited && work(exited).isPresent();
+            } catch (IllegalArgumentException unreadable) {
+                return true;
+            }
+        }
+
+        private Optional<OutstandingWork> work(Exited exited) {
+            return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+        }
+
+        void add(Target target, CommandResult result) {
+            if (awaitsCheck()) {
+                addCheck(target, result);
+            } else {
+                addCount(target, result);
+            }
+        }
+
+        private void addCheck(Target target, CommandResult result) {
+            CheckResult check = checkOutput.read(target.node(), target.node(), result);
+            if (check.status() == CheckStatus.UNKNOWN) {
+                silent.put(target, check.sentence().replaceFirst("\\.$", ""));
+            } else {
+                checked.put(target, check);
+            }
+        }
+
+        private void addCount(Target target, CommandResult result) {
+            Optional<OutstandingWork> work = result instanceof Exited exited ? read(target, exited) : Optional.empty();
+            if (work.isEmpty()) {
+                silent.put(target, Reading.endingText(result));
+                return;
+            }
+            left.put(target, work.get());
+            Exited exited = (Exited) result;
+            if (!exited.err().text().isBlank()
+                    && !HARMLESS.equals(context.inputs().get("errorOutput"))) {
+                withErrorOutput.put(
+                        target,
+                        "it says that nothing is left, but printed the error '%s'".formatted(Reading.lastLine(exited)));
+            }
+        }
+
+        private Optional<OutstandingWork> read(Target target, Exited exited) {
+            try {
+                return work(exited);
+            } catch (IllegalArgumentException unreadable) {
+                throw new StepRefused(
+                        failure(UNREADABLE_ANSWER, Map.of(target, String.valueOf(unreadable.getMessage()))));
+            }
+        }
+
+        Outcome outcome(int nodeCount) {
+            if ((left.isEmpty() && checked.isEmpty()) || (asksEvery() && !silent.isEmpty())) {
+                return Outcome.disturbed(failure(NO_ANSWER, silent));
+            }
+            if (awaitsCheck()) {
+                changes.checked(context, checked.values(), asksEvery());
+                AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
+                return drains.polled(context, unit(), check.left(), check.rows(), check.sentence());
+            }
+            long total =
+                    left.values().stream().mapToLong(OutstandingWork::number).sum();
+            if (total == 0 && !withErrorOutput.isEmpty() && context.inputs().containsKey("errorOutput")) {
+                return Outcome.disturbed(failure(ERROR_OUTPUT, withErrorOutput));
+            }
+            if (total == 0) {
+                noteDoubts(nodeCount);
+            }
+            return drains.polled(context, unit(), total, rows(), "");
+        }
+
+        private List<DrainRow> rows() {
+            // a node that answers for the cluster is not where the things are
+            boolean isOfCluster = "first".equals(context.inputs().get("ask"));
+            List<DrainRow> rows = new ArrayList<>();
+            left.forEach((target, work) -> {
+                work.names().forEach(name -> rows.add(new DrainRow(name, isOfCluster ? "" : target.node(), "")));
+                if (left.size() > 1 && work.names().isEmpty() && work.number() > 0) {
+                    rows.add(new DrainRow(work.number() + " " + unit(), target.node(), ""));
+                }
+            });
+            return rows;
+        }
+
+        private void noteDoubts(int nodeCount) {
+            withErrorOutput.forEach((target, why) -> note(target, why + ". The run goes on", "Error output is"));
+            if (nodeCount > 1 && !context.inputs().containsKey("ask")) {
+                String why = "it is the only one of %d nodes whose answer counted".formatted(nodeCount);
+                left.keySet().forEach(target -> note(target, why, "Which of them are asked?"));
+            }
+        }
+
+        private void note(Target target, String why, String field) {
+            context.note("%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
+                    .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
+        }
+
+        private Failure failure(FailureReason reason, Map<Target, String> why) {
+            String sent = why.keySet().stream()
+                    .findFirst()
+                    .map(target -> command(line(), target, placeholders).line())
+                    .orElse(line());
+            return Failures.onNodes(reason, PHASE_NAME, why, SKIPPING).withCommand(sent, "");
+        }
+
+        private String line() {
+            return context.input("command");
+        }
+    }
+}

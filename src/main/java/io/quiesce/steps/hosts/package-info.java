@@ -1,8 +1,0 @@
-/**
- * The host check of all stacks: identity, boot id, clock, tools and BMC. It keeps a change from reaching the wrong
- * machine.
- */
-@NullMarked
-package io.quiesce.steps.hosts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** What a plan says about the shutdown for a power failure before it. */
+public enum BatteryCode implements FindingCode {
+    ACCEPTED("The shutdown for the power failure ({run}) accepted this: {warning}", "run", "warning"),
+    SKIPPED(
+            "The shutdown for the power failure ({run}) skipped this cluster, so it may have lost its power unprepared.",
+            "run");
+
+    private final FindingTemplate template;
+
+    BatteryCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "battery";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

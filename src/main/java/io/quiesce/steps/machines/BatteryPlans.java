@@ -1,0 +1,88 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** What a power failure changes about the plan of its shutdown, and about the next plan. Thread-safe. */
+@Component
+public final class BatteryPlans {
+
+    private final Battery battery;
+    private final Leases leases;
+    private final Plans plans;
+    private final SeriesStore series;
+    private final PresenceProbe presence;
+    private final OpenChangeProbe openChanges;
+
+    BatteryPlans(
+            Battery battery,
+            Leases leases,
+            Plans plans,
+            SeriesStore series,
+            PresenceProbe presence,
+            OpenChangeProbe openChanges) {
+        this.battery = battery;
+        this.leases = leases;
+        this.plans = plans;
+        this.series = series;
+        this.presence = presence;
+        this.openChanges = openChanges;
+    }
+
+    /**
+     * With go-on, leaves out the nodes that do not answer or are still being patched, unless that would be all of them.
+     * Call it before the pre-flight checks read what is left out.
+     */
+    public void leaveOutAbsent(StepContext context) {
+        if (!battery.leavesOutAbsent(context.runId())
+                || plans.of(context.runId()).isPresent()) {
+            return;
+        }
+        RunScope scope = RunScope.of(context);
+        List<Target> nodes = RunScope.allTargets(scope.cluster());
+        Set<String> absent = new TreeSet<>();
+        presence.silentNodes(nodes, context.runner()).keySet().forEach(target -> absent.add(target.node()));
+        List<Target> answering =
+                nodes.stream().filter(target -> !absent.contains(target.node())).toList();
+        openChanges.runningPatches(context, answering).forEach(patch -> absent.add(patch.subject()));
+        if (!absent.isEmpty() && absent.size() < nodes.size()) {
+            context.note("Left out, as was approved in advance: %s.".formatted(String.join(", ", absent)));
+            absent.addAll(scope.leaveOut().names());
+            leases.leaveOut(scope.lease(), absent);
+        }
+    }
+
+    /** Returns a note for each thing that the last shutdown accepted or skipped, if it ran for a power failure. */
+    public List<Finding> ofLastShutdown(Lease lease) {
+        List<Finding> notes = new ArrayList<>();
+        plans.lastApproved(lease.cluster(), lease.runId())
+                .filter(last -> battery.hasDriven(last.runId()))
+                .ifPresent(last -> {
+                    last.findings().stream()
+                            .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                            .forEach(warning -> notes.add(Finding.informs(
+                                    warning.subject(), BatteryCode.ACCEPTED, last.runId(), warning.text())));
+                    series.of(last.runId()).stream()
+                            .flatMap(site -> site.turns(TurnState.SKIPPED).stream())
+                            .forEach(
+                                    turn -> notes.add(Finding.informs(turn.name(), BatteryCode.SKIPPED, last.runId())));
+                });
+        return notes;
+    }
+}

@@ -1,0 +1,142 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.remote.hosts.Identity;
+import io.quiesce.remote.power.Power;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.remote.power.SystemUuid;
+import io.quiesce.run.lease.Controllers;
+import io.quiesce.run.lease.Controllers.StoredNodeIdentity;
+import io.quiesce.run.lease.ProvedController;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Probes nodes together with their management controllers. Stores the identity of each node that answers, so that its
+ * controller can be verified later, when the node is silent.
+ */
+@Sends(
+        value = "cat /sys/class/dmi/id/product_uuid",
+        source = "Linux, Documentation/ABI/stable/sysfs-firmware-dmi",
+        seen = "6.1")
+@Sends(value = "dmidecode -s system-uuid", source = "dmidecode 3.4, dmidecode(8)")
+@Component
+final class BmcProbe {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /** Only root may read the UUID. */
+    private static final String WHO = Identity.READ_ID
+            + """
+            uuid=$(cat /sys/class/dmi/id/product_uuid 2>/dev/null || dmidecode -s system-uuid 2>/dev/null)
+            printf '%s\\n' "$id" "$uuid"
+            """;
+
+    private final Controllers controllers;
+    private final Inventory inventory;
+    private final FanOut fanOut;
+
+    BmcProbe(Controllers controllers, Inventory inventory, FanOut fanOut) {
+        this.controllers = controllers;
+        this.inventory = inventory;
+        this.fanOut = fanOut;
+    }
+
+    /** The current answers of one node and its controller. */
+    private record NodeAndController(CommandResult host, Optional<ControllerAnswer> controller) {}
+
+    /**
+     * Probes the given nodes.
+     *
+     * @return all nodes of the inventory; those that were not asked carry only stored facts
+     */
+    List<ControlledNode> at(Collection<Target> asked, CommandRunner runner) {
+        Map<Target, NodeAndController> answers = fanOut.over(asked, target -> ask(target, runner));
+        answers.forEach((target, each) -> keepIdentity(target, each.host()));
+        Map<Target, StoredNodeIdentity> known = new HashMap<>();
+        controllers.all().forEach(each -> known.put(new Target(each.cluster(), each.node()), each));
+        List<ControlledNode> nodes = new ArrayList<>();
+        for (Cluster cluster : inventory.clusters()) {
+            for (Node node : cluster.nodes()) {
+                Target target = new Target(cluster.name(), node.name());
+                StoredNodeIdentity stored = known.get(target);
+                boolean isSameAddress = stored != null && stored.address().equals(machine(node));
+                nodes.add(controlledNode(target, node, answers.get(target), isSameAddress ? stored : null));
+            }
+        }
+        return nodes;
+    }
+
+    /** Stores the identity of each node that answers, without asking any controller. */
+    void remember(Collection<Target> asked, CommandRunner runner) {
+        fanOut.over(asked, target -> askIdentity(target, runner)).forEach(this::keepIdentity);
+    }
+
+    private static CommandResult askIdentity(Target target, CommandRunner runner) {
+        return runner.run(target, Command.read("which-system", WHO, DEADLINE));
+    }
+
+    private NodeAndController ask(Target target, CommandRunner runner) {
+        if (!node(target).canShowItsPower()) {
+            return new NodeAndController(askIdentity(target, runner), Optional.empty());
+        }
+        Power control = new Power(runner);
+        PowerState power = control.read(target);
+        Optional<SystemUuid> shown = power instanceof PowerState.PowerUnknown ? Optional.empty() : control.uuid(target);
+        CommandResult host = askIdentity(target, runner);
+        if (host instanceof Exited && power instanceof PowerState.Off) {
+            // the node may have come up between the two queries
+            power = control.read(target);
+        }
+        return new NodeAndController(host, Optional.of(new ControllerAnswer(power, shown)));
+    }
+
+    private Node node(Target target) {
+        return inventory.require(target.cluster()).node(target.node()).orElseThrow();
+    }
+
+    private static String machine(Node node) {
+        return node.address() + ":" + node.port();
+    }
+
+    private void keepIdentity(Target target, CommandResult host) {
+        if (host instanceof Exited exited && exited.ok()) {
+            List<String> lines = exited.out().lines();
+            String idLine = lines.isEmpty() ? "" : lines.get(0);
+            String rest = exited.out().text().substring(idLine.length());
+            String uuid = SystemUuid.in(rest).map(SystemUuid::text).orElse("");
+            controllers.answered(target.cluster(), target.node(), machine(node(target)), idLine.strip(), uuid);
+        }
+    }
+
+    private static ControlledNode controlledNode(
+            Target target, Node node, @Nullable NodeAndController answers, @Nullable StoredNodeIdentity stored) {
+        NodePresence presence = answers == null ? NodePresence.UNKNOWN : NodePresence.of(answers.host());
+        Optional<ControllerAnswer> answer = answers == null ? Optional.empty() : answers.controller();
+        Optional<SystemUuid> system = stored == null ? Optional.empty() : SystemUuid.in(stored.systemUuid());
+        String address = node.controller();
+        Optional<SystemUuid> shown = answer.flatMap(ControllerAnswer::uuid);
+        ProvedController now =
+                new ProvedController(address, shown.map(SystemUuid::text).orElse(""));
+        boolean changed =
+                !address.isEmpty() && stored != null && stored.changed().equals(now);
+        return new ControlledNode(target, machine(node), presence, system, address, answer, changed);
+    }
+}

@@ -1,0 +1,57 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.remote.power.SystemUuid;
+import java.util.Optional;
+
+/**
+ * One observation of a node and its management controller, combined with stored facts about them.
+ *
+ * @param machine the SSH address and port; nodes that share them are one machine
+ * @param presence whether the node answered over SSH; unknown if it was not asked
+ * @param system the UUID that the node itself reported when it last answered
+ * @param controller the address that identifies the controller; empty if the node has none
+ * @param answer the report of the controller; empty if it was not asked
+ * @param changed whether the power at this controller was seen to change with this node
+ */
+record ControlledNode(
+        Target node,
+        String machine,
+        NodePresence presence,
+        Optional<SystemUuid> system,
+        String controller,
+        Optional<ControllerAnswer> answer,
+        boolean changed) {
+
+    Optional<PowerState> power() {
+        return answer.map(ControllerAnswer::power);
+    }
+
+    Optional<SystemUuid> controllerUuid() {
+        return answer.flatMap(ControllerAnswer::uuid);
+    }
+
+    boolean hasController() {
+        return !controller.isEmpty();
+    }
+
+    /** Whether the node answers and its controller, if any, says "on" or "powering on". Some controllers lag. */
+    boolean isOn() {
+        PowerState state = power().orElse(null);
+        boolean hasPower = state instanceof PowerState.On
+                || (state instanceof PowerState.Changing changing && changing.towards() == PowerState.Towards.ON);
+        return presence == NodePresence.UP && (!hasController() || hasPower);
+    }
+
+    /** Whether the node is down and its controller says "off". */
+    boolean isOff() {
+        return presence == NodePresence.DOWN && power().orElse(null) instanceof PowerState.Off;
+    }
+
+    /** Whether the node answers although its controller says "off". */
+    boolean isContradictory() {
+        return presence == NodePresence.UP && power().orElse(null) instanceof PowerState.Off;
+    }
+}

@@ -1,0 +1,8 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.remote.power.SystemUuid;
+import java.util.Optional;
+
+/** The power state that a management controller reported, and the UUID of its machine if it reported one. */
+record ControllerAnswer(PowerState power, Optional<SystemUuid> uuid) {}

@@ -1,0 +1,216 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.remote.hosts.Identity;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DiagramFindings;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.applications.RunningApplications;
+import io.quiesce.steps.machines.HostProbe.InspectedHost;
+import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.support.ApplicationFindings;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * The pre-flight check of the hosts, for every stack: identity, boot id, clock and tools. It locks the machines for the
+ * run and stores what {@link SameMachines} compares before each change. Changes no host.
+ */
+@Component
+public final class HostCheck {
+
+    /** A larger clock offset needs consent. Services may fail if the clock jumps far after a restart. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private final ChosenNodes nodes;
+    private final DeployedDiagram diagrams;
+    private final DiagramFindings diagramFindings;
+    private final HostProbe probe;
+    private final HostTools tools;
+    private final RunMachines machines;
+    private final OwnControllers controllers;
+    private final EngineHost engineHost;
+    private final RunningApplications applications;
+    private final PresenceProbe presenceProbe;
+    private final PlannedReboots reboots;
+    private final NeededSecrets secrets;
+    private final OpenChangeProbe openChanges;
+    private final MayStop mayStop;
+    private final BatteryPlans battery;
+
+    HostCheck(
+            ChosenNodes nodes,
+            DeployedDiagram diagrams,
+            DiagramFindings diagramFindings,
+            HostProbe probe,
+            HostTools tools,
+            RunMachines machines,
+            OwnControllers controllers,
+            EngineHost engineHost,
+            RunningApplications applications,
+            PresenceProbe presenceProbe,
+            PlannedReboots reboots,
+            NeededSecrets secrets,
+            OpenChangeProbe openChanges,
+            MayStop mayStop,
+            BatteryPlans battery) {
+        this.openChanges = openChanges;
+        this.nodes = nodes;
+        this.diagrams = diagrams;
+        this.diagramFindings = diagramFindings;
+        this.probe = probe;
+        this.tools = tools;
+        this.machines = machines;
+        this.controllers = controllers;
+        this.engineHost = engineHost;
+        this.applications = applications;
+        this.presenceProbe = presenceProbe;
+        this.reboots = reboots;
+        this.secrets = secrets;
+        this.mayStop = mayStop;
+        this.battery = battery;
+    }
+
+    /**
+     * Adds the findings about the hosts to those of a stack, and sorts them.
+     *
+     * @param answering the nodes that answered the stack's own probes; the stack reports the others
+     * @param goingOff the nodes that the stack's own steps shut down
+     */
+    public List<Finding> addTo(
+            List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff) {
+        return addTo(ofStack, context, answering, goingOff, Map.of());
+    }
+
+    /** @param linesOfStack the inventory's command lines that the stack's own steps send, by a name for them */
+    public List<Finding> addTo(
+            List<Finding> ofStack,
+            StepContext context,
+            Collection<String> answering,
+            Collection<String> goingOff,
+            Map<String, String> linesOfStack) {
+        return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false, linesOfStack).stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Checks the nodes of the cluster, for a runbook that has no probes of a stack. */
+    public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
+        List<String> all =
+                PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
+        return check(context, all, List.of(), mayBeOff, Map.of()).stream()
+                .sorted()
+                .toList();
+    }
+
+    private List<Finding> check(
+            StepContext context,
+            Collection<String> probed,
+            Collection<String> goingOff,
+            boolean mayBeOff,
+            Map<String, String> linesOfStack) {
+        String runId = context.runId();
+        CommandRunner runner = context.runner();
+        RunScope scope = RunScope.of(context);
+        List<DrawnAct> acts = diagrams.of(runId).acts();
+        List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
+        findings.addAll(secrets.findings(runId, scope.cluster(), acts, linesOfStack));
+        Map<Target, InspectedHost> up = new TreeMap<>();
+        Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
+        NeededPrograms programs = new NeededPrograms(acts, scope);
+        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner).forEach((target, reading) -> {
+            reading.asOptional().ifPresent(host -> up.put(target, host));
+            if (!scope.leaveOut().has(target.node())) {
+                findings.addAll(
+                        findingsOf(target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
+            }
+        });
+        findings.addAll(machines.keep(
+                runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
+        findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner));
+        List<String> answering = up.keySet().stream().map(Target::node).toList();
+        findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
+        Set<String> going = goingOff(acts, scope);
+        goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
+        findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
+        findings.addAll(reboots.findings(context, scope, acts, answering));
+        findings.addAll(leftOut(scope, runner));
+        findings.addAll(battery.ofLastShutdown(scope.lease()));
+        going.addAll(rebooting);
+        findings.addAll(openChanges.findings(context, answering, going));
+        findings.addAll(mayStop.preflight(context, findings));
+        return ApplicationFindings.joined(findings);
+    }
+
+    private List<Finding> beforeOff(
+            RunScope scope,
+            Set<String> going,
+            Set<String> rebooting,
+            Collection<InspectedHost> up,
+            CommandRunner runner) {
+        Set<String> goingDown = new HashSet<>(going);
+        goingDown.addAll(rebooting);
+        List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
+        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, goingDown, engineHost.ids()));
+        if (going.isEmpty()) {
+            return findings;
+        }
+        // a swapped BMC shows at both of its nodes, so the nodes that stay on count too
+        controllers.beforeShutdown(scope.cluster().name(), runner).stream()
+                .filter(finding -> !scope.leaveOut().has(finding.subject()))
+                .forEach(findings::add);
+        return findings;
+    }
+
+    private List<Finding> leftOut(RunScope scope, CommandRunner runner) {
+        List<String> leftOut = scope.cluster().nodeNames().stream()
+                .filter(scope.leaveOut()::has)
+                .toList();
+        return leftOut.isEmpty()
+                ? List.of()
+                : presenceProbe.ask(scope.targets(leftOut), runner).entrySet().stream()
+                        .map(node -> LeaveOut.ofNode(node.getKey().node(), node.getValue()))
+                        .toList();
+    }
+
+    /** Returns the nodes that the diagram shuts down. */
+    static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
+        return PlannedReboots.nodesOf(SharedSteps.SHUT_DOWN_HOSTS, acts, scope);
+    }
+
+    static List<Finding> findingsOf(
+            String node, Reading<InspectedHost> reading, boolean mayBeOff, NeededPrograms programs) {
+        if (reading instanceof Reading.NotRead<InspectedHost> silent) {
+            FindingSeverity severity = mayBeOff ? FindingSeverity.INFORMS : FindingSeverity.BLOCKS;
+            return List.of(Finding.of(severity, node, HostCode.of(silent), silent.why()));
+        }
+        InspectedHost seen = reading.orElseThrow();
+        List<Finding> findings = new ArrayList<>();
+        if (seen.skew().compareTo(MAX_CLOCK_SKEW) > 0) {
+            findings.add(
+                    Finding.needsConsent(node, HostCode.CLOCK_SKEW, seen.skew().toSeconds())
+                            .ofKind("clock"));
+        }
+        findings.addAll(programs.findings(node, seen.lacks()));
+        return findings;
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings of the host check that every stack shares. */
+public enum HostCode implements FindingCode {
+    NO_ANSWER("The node does not answer: {reason}.", "reason"),
+    NO_LOGIN("Quiesce cannot log in: {reason}.", "reason"),
+    NOT_TRUSTED("Quiesce does not trust the host: {reason}.", "reason"),
+    NO_REBOOT_COMMAND(
+            "The run was started with {variable}, but the inventory has no reboot.{key} for this node.",
+            "key",
+            "variable"),
+    CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
+    PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
+    INTERPRETER_MISSING(
+            "The interpreter {interpreter} is missing. Install it, for these scripts: {scripts}.",
+            "interpreter",
+            "scripts"),
+    SECRET_USED("The secret {name} is given to: {steps}.", "name", "steps"),
+    SECRET_FROM_MEMORY(
+            "The secret {name} is given to: {steps}. Its store does not answer: {reason}. The value that was fetched"
+                    + " last is used, until Quiesce restarts.",
+            "name",
+            "steps",
+            "reason"),
+    SECRET_UNAVAILABLE(
+            "The secret {name} cannot be had: {reason}. It is needed by: {steps}.", "name", "steps", "reason"),
+    TOOLS_MISSING("Programs are missing that every command needs: {programs}. Install them.", "programs"),
+    UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install"
+            + " procps, or put it first in PATH."),
+    STATE_NOT_WRITABLE(
+            "Nothing can be written into .quiesce in the home directory of the login, where commands keep their"
+                    + " state: {errors:; }. Make room there, or mount it writable.",
+            "errors");
+
+    private final FindingTemplate template;
+
+    HostCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "host";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+
+    /** Returns the finding for a node that could not be read. One that refuses a login or shows a key does answer. */
+    static HostCode of(Reading.NotRead<?> unread) {
+        if (!(unread.result() instanceof NotStarted notStarted)) {
+            return NO_ANSWER;
+        }
+        return switch (notStarted.reason()) {
+            case LOGIN_REFUSED -> NO_LOGIN;
+            case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED -> NOT_TRUSTED;
+            default -> NO_ANSWER;
+        };
+    }
+}

@@ -1,0 +1,120 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Section;
+import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.command.Unreadable;
+import io.quiesce.remote.hosts.Identity;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.SeenMachine;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads the identity, the boot id, the clock and the missing programs of hosts of any stack. */
+@Sends(value = "date +%s, uname -n", source = "POSIX; date +%s is GNU coreutils 9.1, date(1)", seen = "9.1")
+@Sends(value = "cat /proc/sys/kernel/random/boot_id", source = "Linux man-pages 6.03, random(4)", seen = "6.1")
+@Component
+final class HostProbe {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final String WHAT = "a host";
+
+    private static final String PROBES =
+            """
+            section name uname -n
+            section id printf '%s\\n' "$id"
+            section os-id printf '%s\\n' "$(cat /etc/machine-id 2>/dev/null)"
+            section boot printf '%s\\n' "$boot"
+            section clock date +%s
+            lacks() { for name; do command -v "$name" >/dev/null || echo "$name"; done; }
+            """;
+
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    HostProbe(FanOut fanOut, Clock clock) {
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    /**
+     * A host that answered.
+     *
+     * @param osId its {@code /etc/machine-id}, which a stack may hide with an id of its own; empty if there is none
+     * @param skew how far its clock is off at the least
+     * @param lacks programs that it does not have
+     */
+    record InspectedHost(SeenMachine seen, String osId, Duration skew, List<String> lacks) {
+
+        Identity identity() {
+            NodeMachine machine = seen.machine();
+            List<String> ids =
+                    Stream.of(machine.id(), osId).filter(id -> !id.isEmpty()).toList();
+            return new Identity(machine.node(), machine.name(), ids);
+        }
+    }
+
+    /** @param programs the required programs, by node name */
+    Map<Target, Reading<InspectedHost>> at(
+            Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
+        return targets.isEmpty()
+                ? Map.of()
+                : fanOut.over(
+                        targets,
+                        target -> Reading.readable(
+                                () -> at(target, programs.getOrDefault(target.node(), Set.of()), runner)));
+    }
+
+    private Reading<InspectedHost> at(Target target, Set<String> programs, CommandRunner runner) {
+        Instant before = Instant.now(clock);
+        return Reading.of(
+                runner.run(target, Command.read("look-at-host", script(programs), DEADLINE)),
+                exited -> new Reading.Read<>(
+                        parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
+    }
+
+    static String script(Set<String> programs) {
+        String lacks =
+                programs.isEmpty() ? "" : "section lacks " + CommandLine.of("lacks", List.copyOf(programs)) + "\n";
+        return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + Sections.END;
+    }
+
+    static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
+        Section clock = sections.get(WHAT, "clock");
+        if (!clock.firstLine().matches("[0-9]{1,12}")) {
+            throw new Unreadable(WHAT, clock.text(), "seconds since 1970");
+        }
+        Instant hostTime = Instant.ofEpochSecond(Long.parseLong(clock.firstLine()));
+        String id = sections.get(WHAT, "id").firstLine();
+        String name = sections.get(WHAT, "name").firstLine();
+        List<String> lacks = sections.all().stream()
+                .filter(section -> section.name().equals("lacks"))
+                .flatMap(section -> section.lines().stream())
+                .toList();
+        String bootId = sections.find("boot").map(Section::firstLine).orElse("");
+        String osId = sections.find("os-id").map(Section::firstLine).orElse("");
+        return new InspectedHost(
+                new SeenMachine(new NodeMachine(node, id, name), bootId), osId, skew(hostTime, before, after), lacks);
+    }
+
+    /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */
+    private static Duration skew(Instant hostTime, Instant before, Instant after) {
+        Duration late = Duration.between(hostTime.plusSeconds(1), before);
+        Duration early = Duration.between(after, hostTime);
+        return Collections.max(List.of(late, early, Duration.ZERO));
+    }
+}

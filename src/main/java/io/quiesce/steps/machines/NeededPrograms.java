@@ -1,0 +1,74 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Programs;
+import io.quiesce.core.command.Script;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.RebootSettings;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.RunScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The programs that each node needs, as far as the commands of a diagram show it. Pure. */
+final class NeededPrograms {
+
+    private final Map<String, Set<String>> byNode = new TreeMap<>();
+
+    /** The names of the scripts, by node and interpreter. */
+    private final Map<List<String>, Set<String>> scripts = new HashMap<>();
+
+    NeededPrograms(List<DrawnAct> acts, RunScope scope) {
+        for (DrawnAct act : acts) {
+            List<String> nodes = scope.selectedNodes(act.input("nodes"));
+            List<String> checkingNodes = act.input("askOn").isEmpty() ? nodes : scope.selectedNodes(act.input("askOn"));
+            add(act, "command", nodes);
+            add(act, "before", checkingNodes);
+            add(act, "after", checkingNodes);
+        }
+    }
+
+    private void add(DrawnAct act, String input, List<String> nodes) {
+        Optional<Script> script = act.script(input);
+        Set<String> programs = Programs.of(act.input(input));
+        programs.remove(RebootSettings.HEALTH_CHECK);
+        script.ifPresent(one -> {
+            String interpreter = one.interpreter().get(0);
+            programs.remove(one.name());
+            programs.add(interpreter);
+            nodes.forEach(node -> scripts.computeIfAbsent(List.of(node, interpreter), any -> new TreeSet<>())
+                    .add(one.name()));
+        });
+        if (!programs.isEmpty()) {
+            nodes.forEach(
+                    node -> byNode.computeIfAbsent(node, any -> new TreeSet<>()).addAll(programs));
+        }
+    }
+
+    Map<String, Set<String>> byNode() {
+        return byNode;
+    }
+
+    /** A missing interpreter blocks. Any other program is guessed from the words of a line, so it only gets a note. */
+    List<Finding> findings(String node, List<String> missing) {
+        List<Finding> findings = new ArrayList<>();
+        List<String> guessed = new ArrayList<>();
+        for (String program : missing) {
+            Set<String> users = scripts.get(List.of(node, program));
+            if (users == null) {
+                guessed.add(program);
+            } else {
+                findings.add(Finding.blocks(node, HostCode.INTERPRETER_MISSING, program, List.copyOf(users)));
+            }
+        }
+        if (!guessed.isEmpty()) {
+            findings.add(Finding.informs(node, HostCode.PROGRAMS_SEEM_MISSING, guessed));
+        }
+        return findings;
+    }
+}

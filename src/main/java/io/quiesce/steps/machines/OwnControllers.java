@@ -1,0 +1,182 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.remote.power.SystemUuid;
+import io.quiesce.run.lease.Controllers;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.ProvedController;
+import io.quiesce.steps.machines.PowerChange.ObservedPower;
+import io.quiesce.steps.support.RunScope;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Verifies that each management controller in the inventory belongs to its node. The check runs for each plan, and
+ * again before power is cut. {@link Ownership} defines what counts as proof.
+ */
+@Component
+public final class OwnControllers {
+
+    private final BmcProbe look;
+    private final Controllers controllers;
+    private final Inventory inventory;
+    private final Leases leases;
+    private final Transcript transcript;
+
+    OwnControllers(BmcProbe look, Controllers controllers, Inventory inventory, Leases leases, Transcript transcript) {
+        this.look = look;
+        this.controllers = controllers;
+        this.inventory = inventory;
+        this.leases = leases;
+        this.transcript = transcript;
+    }
+
+    /** Stores the identities of the nodes, so that their controllers can be verified when the nodes are silent. */
+    public void remember(String cluster, CommandRunner runner) {
+        List<Target> controlled =
+                nodes(cluster).stream().filter(this::hasController).toList();
+        if (!controlled.isEmpty()) {
+            look.remember(controlled, runner);
+        }
+    }
+
+    public List<Finding> beforeShutdown(String cluster, CommandRunner runner) {
+        return findings(cluster, nodes(cluster), runner).ofShutdown();
+    }
+
+    public List<Finding> beforeRestart(String cluster, CommandRunner runner) {
+        return findings(cluster, nodes(cluster), runner).ofRestart();
+    }
+
+    /**
+     * Probes the whole cluster and returns the targets whose power a person must cut. The caller may cut the others.
+     *
+     * @return the reason for each node, as the end of a sentence
+     */
+    public Map<Target, String> notToCut(Collection<Target> targets, CommandRunner runner) {
+        if (targets.isEmpty()) {
+            return Map.of();
+        }
+        String cluster = targets.iterator().next().cluster();
+        ControllerFindings findings = findings(cluster, nodes(cluster), runner);
+        Map<Target, String> why = new TreeMap<>();
+        targets.forEach(target -> findings.notToCut(target).ifPresent(text -> why.put(target, text)));
+        return why;
+    }
+
+    /**
+     * Probes only the targets and returns those that a person must switch on. The caller may switch on the others.
+     *
+     * @return the reason for each node, as the end of a sentence
+     */
+    public Map<Target, String> notToSwitchOn(Collection<Target> targets, CommandRunner runner) {
+        if (targets.isEmpty()) {
+            return Map.of();
+        }
+        ControllerFindings findings = findings(targets.iterator().next().cluster(), targets, runner);
+        Map<Target, String> why = new TreeMap<>();
+        targets.forEach(target -> findings.notToSwitchOn(target).ifPresent(text -> why.put(target, text)));
+        return why;
+    }
+
+    /**
+     * Stores the power state of all nodes before a run switches one, to see later which controller follows that node.
+     * Stores nothing if several nodes are switched, the controller is already proved, or another run holds a lease.
+     */
+    public void beforeChange(String runId, Collection<Target> switched, CommandRunner runner) {
+        controllers.keepBefore(runId, Map.of());
+        if (switched.size() != 1 || leases.all().size() > 1) {
+            return;
+        }
+        Target target = switched.iterator().next();
+        if (!hasController(target) || isProved(target, runner)) {
+            return;
+        }
+        Map<String, String> power = new TreeMap<>();
+        PowerChange.byNode(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
+        controllers.keepBefore(runId, power);
+    }
+
+    /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
+    public void wentOff(String runId, Target target, CommandRunner runner) {
+        proveByChange(runId, target, ObservedPower.ON, runner);
+    }
+
+    /** Probes again after a node has come up. Records the proof if the change proves its controller. */
+    public void cameUp(String runId, Target target, CommandRunner runner) {
+        proveByChange(runId, target, ObservedPower.OFF, runner);
+    }
+
+    private void proveByChange(String runId, Target target, ObservedPower was, CommandRunner runner) {
+        Map<String, ObservedPower> before = new TreeMap<>();
+        controllers.before(runId).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
+        if (before.get(target.node()) != was) {
+            return;
+        }
+        controllers.keepBefore(runId, Map.of());
+        List<ControlledNode> now = probe(target.cluster(), runner);
+        if (leases.all().size() <= 1 && PowerChange.proves(target, before, PowerChange.byNode(now))) {
+            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(runId, node));
+        }
+    }
+
+    private void keepProof(String runId, ControlledNode node) {
+        Target target = node.node();
+        String uuid = node.controllerUuid().map(SystemUuid::text).orElse("");
+        controllers.changed(target.cluster(), target.node(), new ProvedController(node.controller(), uuid));
+        transcript.note(
+                runId,
+                "%s: the controller at %s is proved to be its own, since the power there changed with the node alone"
+                        .formatted(target.node(), node.controller()));
+    }
+
+    private boolean isProved(Target target, CommandRunner runner) {
+        return Ownership.of(look.at(List.of(target), runner)).get(target) instanceof Ownership.Own;
+    }
+
+    /** Probes the given nodes, and revokes each stored proof in this cluster that is now contradicted. */
+    private ControllerFindings findings(String cluster, Collection<Target> asked, CommandRunner runner) {
+        List<ControlledNode> seen = look.at(asked, runner);
+        Map<Target, Ownership> ownerships = Ownership.of(seen);
+        ownerships.keySet().removeIf(target -> !target.cluster().equals(cluster));
+        Map<Target, String> addresses = new TreeMap<>();
+        Map<Target, String> whyPowerUnknown = new TreeMap<>();
+        seen.forEach(node -> {
+            addresses.put(node.node(), node.controller());
+            if (node.power().orElse(null) instanceof PowerState.PowerUnknown unknown) {
+                whyPowerUnknown.put(node.node(), unknown.why());
+            }
+        });
+        ownerships.forEach((target, ownership) -> {
+            if (ownership instanceof Ownership.Contradicted) {
+                controllers.changed(target.cluster(), target.node(), ProvedController.NONE);
+            }
+        });
+        return new ControllerFindings(cluster, ownerships, addresses, whyPowerUnknown);
+    }
+
+    private List<ControlledNode> probe(String cluster, CommandRunner runner) {
+        return look.at(nodes(cluster), runner).stream()
+                .filter(node -> node.node().cluster().equals(cluster))
+                .toList();
+    }
+
+    private List<Target> nodes(String cluster) {
+        return RunScope.allTargets(inventory.require(cluster));
+    }
+
+    private boolean hasController(Target target) {
+        Cluster cluster = inventory.require(target.cluster());
+        return cluster.node(target.node()).filter(Node::canShowItsPower).isPresent();
+    }
+}

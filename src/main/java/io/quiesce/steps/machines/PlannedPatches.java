@@ -1,0 +1,74 @@
+package io.quiesce.steps.machines;
+
+import static io.quiesce.inventory.RebootSettings.AUTO;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.remote.hosts.Patch;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.step.StepContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The pre-flight check of the nodes that a run patches. Stores the versions of their stack's packages. */
+@Component
+final class PlannedPatches {
+
+    private final NodeReboots reboots;
+    private final StackPackages stackPackages;
+
+    PlannedPatches(NodeReboots reboots, StackPackages stackPackages) {
+        this.reboots = reboots;
+        this.stackPackages = stackPackages;
+    }
+
+    List<Finding> findings(StepContext context, List<Target> targets) {
+        List<String> packages = stackPackages.of(context);
+        List<Finding> findings = new ArrayList<>();
+        List<Target> automatic = targets.stream()
+                .filter(target ->
+                        context.cluster().rebootOf(target.node()).patch().equals(Optional.of(AUTO)))
+                .toList();
+        if (!automatic.isEmpty()) {
+            context.fanOut()
+                    .over(automatic, target -> Patch.preview(target, packages, context.runner()))
+                    .forEach((target, preview) -> findings.addAll(about(target.node(), preview)));
+        }
+        if (!packages.isEmpty() && !targets.isEmpty()) {
+            context.fanOut()
+                    .over(targets, target -> Patch.installed(target, packages, context.runner()))
+                    .forEach((target, installed) -> {
+                        if (installed instanceof Reading.NotRead<List<String>> unknown) {
+                            findings.add(Finding.blocks(target.node(), PatchCode.PACKAGES_UNKNOWN, unknown.why()));
+                        } else {
+                            reboots.keepBaseline(
+                                    context.runId(), target.node(), Baseline.STACK_PACKAGES, installed.orElseThrow());
+                        }
+                    });
+        }
+        return findings;
+    }
+
+    private static List<Finding> about(String node, Reading<Patch.Preview> reading) {
+        if (reading instanceof Reading.NotRead<Patch.Preview> unknown) {
+            return List.of(Finding.informs(node, PatchCode.NOT_TRIED, unknown.why()));
+        }
+        Patch.Preview preview = reading.orElseThrow();
+        if (preview.manager().isEmpty()) {
+            return List.of(Finding.blocks(node, PatchCode.NO_PACKAGE_MANAGER));
+        }
+        Finding command = Finding.informs(
+                node, PatchCode.AUTO_COMMAND, preview.manager().get().patchLine());
+        if (preview.touched() instanceof Reading.NotRead<List<String>> unknown) {
+            return List.of(command, Finding.informs(node, PatchCode.NOT_TRIED, unknown.why()));
+        }
+        List<String> touched = preview.touched().orElseThrow();
+        return touched.isEmpty()
+                ? List.of(command)
+                : List.of(command, Finding.blocks(node, PatchCode.TOUCHES_STACK, touched));
+    }
+}

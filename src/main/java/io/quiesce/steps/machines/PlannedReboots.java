@@ -1,0 +1,127 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.remote.hosts.Boot;
+import io.quiesce.remote.hosts.IdentityCode;
+import io.quiesce.remote.hosts.RebootNeed;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** The pre-flight check of the nodes that a diagram patches and reboots. Stores the kernel of each. */
+@Component
+final class PlannedReboots {
+
+    /** Where the first node that answers speaks for all, one may be rebooting. */
+    private static final int CANDIDATES = 2;
+
+    private final NodeReboots reboots;
+    private final PlannedPatches patches;
+
+    PlannedReboots(NodeReboots reboots, PlannedPatches patches) {
+        this.reboots = reboots;
+        this.patches = patches;
+    }
+
+    /** Returns the nodes on which the diagram runs a step. */
+    static Set<String> nodesOf(String step, List<DrawnAct> acts, RunScope scope) {
+        return acts.stream()
+                .filter(act -> act.bean().equals(step))
+                .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the nodes to check. A diagram that only reboots gets those that its steps use, or a series would probe
+     * every node for every node.
+     */
+    static List<String> nodesToCheck(List<DrawnAct> acts, RunScope scope) {
+        List<String> all = scope.cluster().nodeNames();
+        if (nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope).isEmpty()
+                || !HostCheck.goingOff(acts, scope).isEmpty()) {
+            return all;
+        }
+        Set<String> used = new HashSet<>();
+        for (DrawnAct act : acts) {
+            boolean oneAnswers =
+                    act.input("ask").equals("first") || act.input("atOnce").equals(CommandPace.ANY);
+            scope.remainingNodes(act.input("nodes")).stream()
+                    .limit(oneAnswers ? CANDIDATES : all.size())
+                    .forEach(used::add);
+            scope.remainingNodes(act.input("askOn")).stream().limit(CANDIDATES).forEach(used::add);
+        }
+        return all.stream().filter(used::contains).toList();
+    }
+
+    /** @param answering the nodes that have answered the host check, which reports the others */
+    List<Finding> findings(StepContext context, RunScope scope, List<DrawnAct> acts, Collection<String> answering) {
+        List<Finding> findings = new ArrayList<>();
+        for (RebootOption option : RebootOption.values()) {
+            if (option.isOn(scope.lease().settings())) {
+                option.lacking(scope.cluster(), List.copyOf(nodesOf(option.step(), acts, scope)))
+                        .forEach(node -> findings.add(
+                                Finding.blocks(node, HostCode.NO_REBOOT_COMMAND, option.key(), option.variable())));
+            }
+        }
+        Function<String, List<Target>> targetsOf = step -> scope.targets(
+                nodesOf(step, acts, scope).stream().filter(answering::contains).toList());
+        List<Target> targets = targetsOf.apply(SharedSteps.REBOOT_HOSTS);
+        if (!targets.isEmpty()) {
+            context.fanOut()
+                    .over(targets, target -> Boot.read(target, context.runner()))
+                    .forEach((target, boot) -> findings.addAll(keep(context.runId(), target.node(), boot)));
+            context.fanOut()
+                    .over(targets, target -> aboutNeed(context, scope, target))
+                    .values()
+                    .forEach(findings::addAll);
+        }
+        if (RebootOption.PATCH.isOn(scope.lease().settings())) {
+            findings.addAll(patches.findings(context, targetsOf.apply(SharedSteps.PATCH_HOSTS)));
+        }
+        return findings;
+    }
+
+    private static List<Finding> aboutNeed(StepContext context, RunScope scope, Target target) {
+        return scope.cluster()
+                .rebootOf(target.node())
+                .needed()
+                .filter(line -> RebootOption.ONLY_IF_NEEDED.isOn(scope.lease().settings()))
+                .map(line -> PatchCode.aboutNeed(target.node(), line, RebootNeed.ask(target, line, context.runner())))
+                .orElse(List.of());
+    }
+
+    private List<Finding> keep(String runId, String node, Reading<Boot> reading) {
+        if (reading instanceof Reading.NotRead<Boot> silent) {
+            return List.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
+        }
+        Boot boot = reading.orElseThrow();
+        reboots.keepFirst(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
+        reboots.keepBaseline(runId, node, Baseline.FAILED_UNITS, boot.failedUnits());
+        Stream<FindingCode> lacks = boot.lacks().stream().map(lack -> switch (lack) {
+            case PROGRAM -> PatchCode.NO_REBOOT_PROGRAM;
+            case PRIVILEGE -> PatchCode.MAY_NOT_REBOOT;
+        });
+        return Stream.concat(lacks, boot.id().isEmpty() ? Stream.of(IdentityCode.NO_BOOT_ID) : Stream.empty())
+                .map(code -> Finding.blocks(node, code))
+                .toList();
+    }
+}

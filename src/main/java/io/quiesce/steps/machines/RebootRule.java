@@ -1,0 +1,26 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.runbooks.questions.DecisionRule;
+import org.springframework.stereotype.Component;
+
+/** Refuses to skip a reboot. The diagram would skip the interrupted step, about which nobody was asked. */
+@Component
+final class RebootRule implements DecisionRule {
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public void check(String runId, String choice, DecisionScope scope) {
+        if (choice.equals(Decision.SKIP)
+                && scope.objects().stream().anyMatch(object -> object.startsWith(Reboots.OBJECT_PREFIX))) {
+            throw RequestRefused.wrong(
+                    "A reboot cannot be skipped. Retry to go on with the approved plan, or abandon the run.");
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.hosts.IdentityCode;
+import io.quiesce.remote.hosts.RebootCommands;
+import io.quiesce.run.lease.MachineLocks;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Proves before each change that the node is the approved machine, that no other run holds that machine, and that it
+ * has not rebooted unexpectedly. Before the first change of a step, all nodes of the run are checked for reboots.
+ */
+@Component
+final class SameMachines implements ActGuard {
+
+    private final NodeMachines machines;
+    private final MachineLocks locks;
+    private final Reboots reboots;
+    private final Plans plans;
+    private final Transcript transcript;
+
+    SameMachines(NodeMachines machines, MachineLocks locks, Reboots reboots, Plans plans, Transcript transcript) {
+        this.machines = machines;
+        this.locks = locks;
+        this.reboots = reboots;
+        this.plans = plans;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public CommandRunner guarded(StepContext context, Step step) {
+        return new Guarded(context, canAsk(step));
+    }
+
+    /** Diagrams lead no failure of the clean-up or the health check to a person. The next step asks in their place. */
+    private static boolean canAsk(Step step) {
+        Described described = step.getClass().getAnnotation(Described.class);
+        return described != null && described.raisesStepFailed() && !described.refusesOnly();
+    }
+
+    /** The runner of one round of a step, shared by the threads of its nodes. */
+    private final class Guarded implements CommandRunner {
+
+        private final StepContext context;
+        private final String runId;
+        private final CommandRunner runner;
+        private final boolean canAsk;
+
+        private boolean begun;
+        private boolean checksBoots;
+        private boolean hasSent;
+        private List<SeenMachine> rebooted = List.of();
+
+        Guarded(StepContext context, boolean canAsk) {
+            this.context = context;
+            this.runId = context.runId();
+            this.runner = context.runner();
+            this.canAsk = canAsk;
+        }
+
+        @Override
+        public CommandResult run(Target target, Command command) {
+            if (!command.kind().isAct()) {
+                return runner.run(target, command);
+            }
+            begin(target.cluster());
+            Reading<SeenMachine> reading = MachineProbe.read(target, runner);
+            if (reading instanceof Reading.NotRead<SeenMachine> silent) {
+                return silent.result() instanceof NotStarted
+                        ? silent.result()
+                        : new NotStarted(Reason.BROKEN, silent.why());
+            }
+            SeenMachine seen = reading.orElseThrow();
+            return otherMachine(seen.machine())
+                    .or(() -> heldByAnotherRun(seen))
+                    .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
+                    .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
+                    .orElseGet(() -> send(target, command));
+        }
+
+        private synchronized void begin(String cluster) {
+            if (!begun) {
+                checksBoots = canAsk && !plans.approvers(List.of(runId)).isEmpty();
+                if (checksBoots && isFirstChangeOfStep()) {
+                    rebooted = reboots.unexpected(runId, cluster, runner, false);
+                }
+                begun = true;
+            }
+            askAboutReboots();
+        }
+
+        private boolean isFirstChangeOfStep() {
+            return transcript
+                    .lastRequest(runId, context.step(), context.since())
+                    .isEmpty();
+        }
+
+        private Optional<String> otherMachine(NodeMachine found) {
+            return Optional.ofNullable(machines.of(runId).get(found.node()))
+                    .filter(meant -> !MachineFindings.isSame(found, meant))
+                    .map(meant -> "another machine answers at this address: %s, expected %s"
+                            .formatted(MachineFindings.description(found), MachineFindings.description(meant)));
+        }
+
+        private Optional<String> heldByAnotherRun(SeenMachine seen) {
+            return Optional.ofNullable(locks.take(runId, List.of(seen)).get(seen.node()))
+                    .map(holder ->
+                            IdentityCode.LOCKED_BY_OTHER_RUN.text(MachineFindings.description(seen.machine()), holder))
+                    .map(sentences -> sentences.replaceFirst("\\.$", ""));
+        }
+
+        /**
+         * Asks at once, unless changes may be under way on other nodes. The step has to see those to their end, so it
+         * only learns that this node was refused. The question then comes with its next try.
+         *
+         * @param shutsDown whether the change is a shutdown. A node that came back after one is not shut down again
+         *     unasked, since its applications may have started
+         */
+        private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen, boolean shutsDown) {
+            askAboutReboots();
+            if (!checksBoots || !reboots.isUnexpected(runId, seen, shutsDown)) {
+                hasSent = true;
+                return Optional.empty();
+            }
+            if (!hasSent) {
+                List<SeenMachine> all = reboots.unexpected(runId, target.cluster(), runner, shutsDown);
+                List<String> nodes = all.stream().map(SeenMachine::node).toList();
+                if (shutsDown
+                        || transcript.nodesWithOpenActs(runId).stream().allMatch(busy -> nodes.contains(busy.node()))) {
+                    rebooted = all;
+                }
+                askAboutReboots();
+            }
+            return Optional.of("it has rebooted since the plan was made, and this run did not ask for it");
+        }
+
+        private void askAboutReboots() {
+            if (!rebooted.isEmpty()) {
+                throw new StepRefused(Reboots.failure(rebooted));
+            }
+        }
+
+        private CommandResult send(Target target, Command command) {
+            boolean isNewRequest = RebootCommands.takesNodeDown(command) && reboots.request(runId, target.node());
+            CommandResult result = runner.run(target, command);
+            // a reboot may end its own command by a signal, which is no refusal
+            boolean refused = result instanceof NotStarted
+                    || (result instanceof Exited exited && !exited.ok() && exited.isAnswer());
+            if (isNewRequest && refused) {
+                reboots.withdrawRequest(runId, target.node());
+            }
+            return result;
+        }
+
+        @Override
+        public void forget(Target target, String id) {
+            runner.forget(target, id);
+        }
+
+        @Override
+        public CommandResult stop(Target target, String idPrefix) {
+            return runner.stop(target, idPrefix);
+        }
+    }
+}

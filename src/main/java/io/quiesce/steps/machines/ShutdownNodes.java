@@ -1,0 +1,117 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.inventory.NodeSelector.NodeSelection;
+import io.quiesce.inventory.Role;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.Sighting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Says which nodes the shutdown of a cluster powers off, and whether they are off already. Thread-safe. */
+@Component
+public final class ShutdownNodes {
+
+    private static final Role BACKEND = new Role("backend");
+
+    private final Originals originals;
+    private final RunbookVersions versions;
+    private final PresenceProbe presence;
+    private final Leases leases;
+    private final Plans plans;
+
+    ShutdownNodes(Originals originals, RunbookVersions versions, PresenceProbe presence, Leases leases, Plans plans) {
+        this.originals = originals;
+        this.versions = versions;
+        this.presence = presence;
+        this.leases = leases;
+        this.plans = plans;
+    }
+
+    /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
+    public List<Target> of(Cluster cluster, boolean backendToo) {
+        String runbook = cluster.stack().shutdownRunbook();
+        // the steps of a stack in Java take their nodes from the cluster, and not from the diagram
+        boolean hasOwnSteps = originals.starts().containsKey(runbook);
+        List<DrawnAct> acts = versions.forStart(cluster.name(), runbook)
+                .map(drawn -> drawn.outline().acts())
+                .orElse(List.of());
+        Set<String> drawn = acts.stream()
+                .filter(act -> act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS))
+                .flatMap(act -> NodeSelector.select(act.input("nodes"), cluster, Optional.empty())
+                                instanceof NodeSelection.Selected selected
+                        ? selected.nodes().stream().map(Node::name)
+                        : cluster.nodeNames().stream())
+                .collect(Collectors.toSet());
+        return cluster.nodes().stream()
+                .filter(node ->
+                        hasOwnSteps ? backendToo || !node.roles().contains(BACKEND) : drawn.contains(node.name()))
+                .map(node -> new Target(cluster.name(), node.name()))
+                .toList();
+    }
+
+    /**
+     * Lets a shutdown that was broken off be finished: leaves out the nodes that block its first plan and are proved to be off.
+     *
+     * @return whether any node was left out, so that the checks must be repeated
+     */
+    public boolean leaveOutWhatIsOff(StepContext context, List<Finding> findings) {
+        RunScope scope = RunScope.of(context);
+        List<String> silent = findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
+                        && HostCode.NO_ANSWER.id().equals(finding.code()))
+                .map(Finding::subject)
+                .toList();
+        if (silent.isEmpty()
+                || !scope.lease().runbook().equals(scope.cluster().stack().shutdownRunbook())
+                || plans.of(context.runId()).isPresent()) {
+            return false;
+        }
+        Set<String> names = new TreeSet<>(scope.leaveOut().names());
+        presence.ask(scope.targets(silent), context.runner()).forEach((target, seen) -> {
+            if (seen.isProvedOff()) {
+                names.add(target.node());
+            }
+        });
+        if (names.equals(scope.leaveOut().names())
+                || names.containsAll(scope.cluster().nodeNames())) {
+            return false;
+        }
+        leases.leaveOut(scope.lease(), names);
+        return true;
+    }
+
+    /**
+     * Returns the state of each node if none of them answers, and otherwise nothing. Probes one node first, so that a running cluster is not kept waiting.
+     */
+    public Optional<List<Sighting>> ifAllSilent(List<Target> nodes, CommandRunner runner) {
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Sighting> seen =
+                new ArrayList<>(presence.ask(nodes.subList(0, 1), runner).values());
+        if (nodes.size() > 1 && !seen.get(0).answers()) {
+            seen.addAll(presence.ask(nodes.subList(1, nodes.size()), runner).values());
+        }
+        return Optional.of(seen).filter(all -> all.stream().noneMatch(Sighting::answers));
+    }
+}

@@ -1,0 +1,31 @@
+package io.quiesce.steps.openchanges;
+
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
+/** The findings about what earlier runs have changed and not put back. */
+public enum OpenChangeCode implements FindingCode {
+    STILL_IN_EFFECT("Still in effect from an earlier run: {changes}.", "changes"),
+    PATCH_RUNS("A patch of Quiesce has not been seen to end on this node. Wait for its end: a reboot or a shutdown"
+            + " could leave packages half installed."),
+    COMMAND_RUNS(
+            "An earlier run has left a change unfinished: {command}. The node is not rebooted or shut down until it has ended.",
+            "command");
+
+    private final FindingTemplate template;
+
+    OpenChangeCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "open-change";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

@@ -1,0 +1,129 @@
+package io.quiesce.steps.openchanges;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.applications.StoppedApplications;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Asks nodes about their stopped applications and running commands, and closes those that are over. A node without
+ * such a change gets no command. Each stack probes its own kinds of change. Thread-safe.
+ */
+@Component
+public final class OpenChangeProbe {
+
+    private final OpenChanges changes;
+    private final StoppedApplications applications;
+
+    public OpenChangeProbe(OpenChanges changes, StoppedApplications applications) {
+        this.changes = changes;
+        this.applications = applications;
+    }
+
+    public void refresh(StepContext context, Collection<String> answering) {
+        Cluster cluster = context.cluster();
+        closeUndone(
+                context,
+                changes.on(cluster.name(), answering).stream()
+                        .filter(change -> change.isRunningCommand() || change.is(OpenChange.APPLICATION))
+                        .toList());
+    }
+
+    /**
+     * Returns a finding for each open change that is left after a fresh probe.
+     *
+     * @param going the nodes that the run shuts down or reboots; the nodes that it was started for count too
+     */
+    public List<Finding> findings(StepContext context, Collection<String> answering, Collection<String> going) {
+        refresh(context, answering);
+        String cluster = context.lease().cluster();
+        List<String> affected = new ArrayList<>(going);
+        Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
+                .map(NodeSelector::namesIn)
+                .ifPresent(affected::addAll);
+        return findings(cluster, changes.of(cluster), affected);
+    }
+
+    static List<Finding> findings(String cluster, List<OpenChange> open, Collection<String> going) {
+        List<Finding> findings = new ArrayList<>();
+        Map<String, List<String>> noted = new TreeMap<>();
+        for (OpenChange change : open) {
+            if (!change.isRunningCommand() || !going.contains(change.node())) {
+                noted.computeIfAbsent(change.node().isEmpty() ? cluster : change.node(), node -> new ArrayList<>())
+                        .add(change.phrase());
+            } else if (change.is(OpenChange.PATCH)) {
+                findings.add(Finding.blocks(change.node(), OpenChangeCode.PATCH_RUNS));
+            } else {
+                findings.add(Finding.needsConsent(change.node(), OpenChangeCode.COMMAND_RUNS, change.phrase()));
+            }
+        }
+        noted.forEach(
+                (subject, phrases) -> findings.add(Finding.informs(subject, OpenChangeCode.STILL_IN_EFFECT, phrases)));
+        return findings;
+    }
+
+    /** Returns a blocking finding for each of these nodes whose patch is not seen to have ended. */
+    public List<Finding> runningPatches(StepContext context, Collection<Target> going) {
+        List<String> nodes = going.stream().map(Target::node).toList();
+        closeUndone(context, patches(context, nodes));
+        return findings(context.lease().cluster(), patches(context, nodes), nodes);
+    }
+
+    /** Whether a patch that this run has sent to the node is not seen to have ended. */
+    public boolean hasOwnPatch(StepContext context, Target target) {
+        boolean isOwn = changes.entries(target.cluster()).stream()
+                .anyMatch(entry -> entry.runId().equals(context.runId())
+                        && entry.change().is(OpenChange.PATCH)
+                        && entry.change().node().equals(target.node()));
+        return isOwn && !runningPatches(context, List.of(target)).isEmpty();
+    }
+
+    private List<OpenChange> patches(StepContext context, List<String> nodes) {
+        return changes.on(context.lease().cluster(), nodes).stream()
+                .filter(change -> change.is(OpenChange.PATCH))
+                .toList();
+    }
+
+    private void closeUndone(StepContext context, List<OpenChange> open) {
+        if (open.isEmpty()) {
+            return;
+        }
+        List<String> nodes = open.stream().map(OpenChange::node).distinct().toList();
+        Map<Target, List<OpenChange>> undone = context.fanOut()
+                .over(Target.listOf(context.lease().cluster(), nodes), target -> open.stream()
+                        .filter(change -> change.node().equals(target.node()) && isUndone(context, target, change))
+                        .toList());
+        undone.values().stream().flatMap(List::stream).forEach(change -> {
+            if (change.is(OpenChange.APPLICATION)) {
+                applications.seenRunning(context, change.name(), List.of(change.node()));
+            } else {
+                changes.close(context, change.node(), change.kind(), change.name());
+            }
+        });
+    }
+
+    private static boolean isUndone(StepContext context, Target target, OpenChange change) {
+        if (change.isRunningCommand()) {
+            return RunningJob.runs(target, change.name(), context.runner()).equals(new Reading.Read<>(false));
+        }
+        return OpenChanges.applicationOf(context.cluster(), change)
+                .flatMap(application -> new Applications(context.runner())
+                        .runs(target, application)
+                        .asOptional())
+                .orElse(false);
+    }
+}

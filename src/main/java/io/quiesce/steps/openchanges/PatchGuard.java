@@ -1,0 +1,166 @@
+package io.quiesce.steps.openchanges;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.remote.hosts.RebootCommands;
+import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.remote.power.Power;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
+ * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node from
+ * being rebooted or shut down. Thread-safe.
+ */
+@Component
+final class PatchGuard implements ActGuard {
+
+    /** The short id of the command that patches a node. */
+    private static final String PATCH = "patch";
+
+    /** The short ids of the requests to go down. One that still runs alters no data, and may be repeated. */
+    private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
+
+    private final OpenChanges changes;
+    private final HeldActs held;
+
+    PatchGuard(OpenChanges changes, HeldActs held) {
+        this.changes = changes;
+        this.held = held;
+    }
+
+    @Override
+    public CommandRunner guarded(StepContext context, Step step) {
+        return new Guarded(context);
+    }
+
+    private final class Guarded implements CommandRunner {
+
+        private final StepContext context;
+
+        Guarded(StepContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public CommandResult run(Target target, Command command) {
+            if (!command.kind().isAct() && !Power.isChange(command)) {
+                return context.runner().run(target, command);
+            }
+            String id = new Origin(context.runId(), context.workId(), context.step(), context.person())
+                    .actId(target.node(), command.id());
+            List<OpenChange> open = changes.on(target.cluster(), List.of(target.node()));
+            List<String> patches = open.stream()
+                    .filter(change -> change.is(OpenChange.PATCH))
+                    .map(OpenChange::name)
+                    .toList();
+            if (patches.contains(id)) {
+                return follow(target, command, id);
+            }
+            for (String patch : patches) {
+                Optional<CommandResult> refusal = refusal(target, command, patch);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
+            Optional<CommandResult> busy = takesDown(command) ? earlierCommand(target, open) : Optional.empty();
+            if (busy.isPresent()) {
+                return busy.get();
+            }
+            return id.endsWith("." + PATCH)
+                    ? begin(target, command, id)
+                    : context.runner().run(target, command);
+        }
+
+        private static boolean takesDown(Command command) {
+            return command.kind().isAct()
+                    && (GOING_DOWN.stream().anyMatch(id -> ("." + command.id()).endsWith("." + id))
+                            || RebootCommands.takesNodeDown(command));
+        }
+
+        private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open) {
+            Map<String, String> phrases = new TreeMap<>();
+            open.stream()
+                    .filter(change -> change.is(OpenChange.COMMAND))
+                    .forEach(change -> phrases.put(change.name(), change.phrase()));
+            held.unended(context.runId()).stream()
+                    .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
+                    .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
+            return phrases.keySet().stream()
+                    .filter(id -> GOING_DOWN.stream().noneMatch(end -> id.endsWith("." + end)))
+                    .filter(id -> !RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))
+                    .findFirst()
+                    .map(id -> new NotStarted(Reason.BUSY, phrases.get(id) + ". Let it finish or end it, and retry"));
+        }
+
+        private Optional<CommandResult> refusal(Target target, Command command, String patch) {
+            Reading<Boolean> runs = RunningJob.runs(target, patch, context.runner());
+            if (runs instanceof Reading.NotRead<Boolean> unknown) {
+                // only its BMC can bring a silent node back, and a forced power-off has its own two people
+                return command.kind() == Command.Kind.POWER
+                        ? Optional.empty()
+                        : Optional.of(
+                                unknown.result() instanceof NotStarted
+                                        ? unknown.result()
+                                        : new NotStarted(Reason.BUSY, "a patch may still run there, " + unknown.why()));
+            }
+            if (runs.orElseThrow()) {
+                return Optional.of(new NotStarted(
+                        Reason.BUSY,
+                        "a patch still runs there, and nothing is started beside it. Retry when it has ended"));
+            }
+            close(target, patch);
+            return Optional.empty();
+        }
+
+        private CommandResult begin(Target target, Command command, String id) {
+            changes.open(context, OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
+            CommandResult result = follow(target, command, id);
+            if (result instanceof NotStarted) {
+                close(target, id);
+            }
+            return result;
+        }
+
+        private CommandResult follow(Target target, Command command, String id) {
+            CommandResult result = context.runner().run(target, command);
+            // without an exit code, the package manager may have outlived the shell that started it
+            if (result instanceof CommandResult.Exited
+                    || (HeldActs.hasEnded(result)
+                            && RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))) {
+                close(target, id);
+            }
+            return result;
+        }
+
+        private void close(Target target, String id) {
+            changes.close(context, target.node(), OpenChange.PATCH, id);
+        }
+
+        @Override
+        public void forget(Target target, String id) {
+            context.runner().forget(target, id);
+        }
+
+        @Override
+        public CommandResult stop(Target target, String idPrefix) {
+            return context.runner().stop(target, idPrefix);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Stores a plan, checks its approval, and compares it with a fresh one. */
-@NullMarked
-package io.quiesce.steps.plan;
-
-import org.jspecify.annotations.NullMarked;

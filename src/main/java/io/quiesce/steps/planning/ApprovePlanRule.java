@@ -1,0 +1,80 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
+@Component
+final class ApprovePlanRule implements DecisionRule {
+
+    private static final String APPROVE = "approve";
+    private static final int NAMED = 5;
+    private static final String NO_PLAN = "There is no plan to approve; reject it and start again.";
+
+    private final Plans plans;
+    private final NodeMachines machines;
+
+    ApprovePlanRule(Plans plans, NodeMachines machines) {
+        this.plans = plans;
+        this.machines = machines;
+    }
+
+    @Override
+    public String task() {
+        return "Task_ApprovePlan";
+    }
+
+    @Override
+    public Optional<String> whyNot(String runId, String choice) {
+        if (!choice.equals(APPROVE)) {
+            return Optional.empty();
+        }
+        Optional<StoredPlan> plan = plans.of(runId);
+        if (plan.isEmpty()) {
+            return Optional.of(NO_PLAN);
+        }
+        return blocking(plan.get()).isEmpty()
+                ? Optional.empty()
+                : Optional.of("Something blocks this plan. Reject it, mend that, and start again.");
+    }
+
+    private static List<Finding> blocking(StoredPlan kept) {
+        return PlanBody.findings(kept.body()).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> needsSecondPerson(String runId, String choice) {
+        boolean givesUpFlush = choice.equals(APPROVE)
+                && plans.of(runId).stream()
+                        .flatMap(kept -> PlanBody.findings(kept.body()).stream())
+                        .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
+        return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
+    }
+
+    @Override
+    public void answered(String runId, String choice, String person) {
+        if (!choice.equals(APPROVE)) {
+            return;
+        }
+        List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
+        if (!blocking.isEmpty()) {
+            throw RequestRefused.wrong(
+                            "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
+                                    .formatted(Finding.sentences(blocking, NAMED)))
+                    .withBrief("The plan cannot be approved while something blocks it.");
+        }
+        plans.approve(runId, person);
+        machines.approve(runId);
+    }
+}

@@ -1,0 +1,18 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Lists the acts that a run's diagram defines itself, in addition to the plan of its stack. */
+@FunctionalInterface
+public interface DrawnActs {
+
+    /** Lists the steps of the diagram, each transformed by {@code given} first. */
+    DrawnPlan of(String runId, UnaryOperator<DrawnAct> given);
+
+    /** Returns the rows alone. They need not have their status or their marks. */
+    default List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAct> given) {
+        return of(runId, given).rows();
+    }
+}

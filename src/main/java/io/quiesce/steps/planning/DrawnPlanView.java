@@ -1,0 +1,93 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.runbooks.approval.DrawnStep;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlannedScript;
+import io.quiesce.runbooks.approval.ShownFinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the steps and findings of the diagram to the view of a stack's plan. Pure. */
+final class DrawnPlanView {
+
+    private DrawnPlanView() {}
+
+    static PlanView addTo(PlanView view, DrawnPlan drawn) {
+        return addTo(view, drawn, 0);
+    }
+
+    /** @param later how many of the stack's last rows follow the drawn steps */
+    static PlanView addTo(PlanView view, DrawnPlan drawn, int later) {
+        List<ShownFinding> findings = new ArrayList<>(view.findings());
+        // the most severe findings come first
+        drawn.findings()
+                .forEach(finding -> findings.add(
+                        finding.severity() == FindingSeverity.INFORMS ? findings.size() : 0, ShownFinding.of(finding)));
+        List<DrawnRow> rows = drawn.rows().stream()
+                .filter(row -> row.mark() != RowMark.NONE
+                        || !drawn.idle().contains(row.details().path()))
+                .toList();
+        return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows, later), findings);
+    }
+
+    /** Only a step that is still to come gets a number. */
+    private static List<PlanRow> numbered(List<DrawnRow> rows) {
+        List<PlanRow> steps = new ArrayList<>();
+        int number = 0;
+        for (DrawnRow row : rows) {
+            if (row.willRun()) {
+                number++;
+            }
+            steps.add(row(row, row.willRun() ? number : null, false));
+        }
+        return steps;
+    }
+
+    /** A stack's rows are not tied to tasks of the diagram, so a drawn step names its predecessor instead. */
+    private static List<PlanRow> around(List<PlanRow> ofStack, List<DrawnRow> rows, int later) {
+        List<PlanRow> past = new ArrayList<>();
+        int reboot = ofStack.size() - later;
+        List<PlanRow> toCome = new ArrayList<>(ofStack.subList(0, reboot));
+        rows.forEach(row -> (row.status() == RowStatus.TO_COME ? toCome : past).add(row(row, null, true)));
+        toCome.addAll(ofStack.subList(reboot, ofStack.size()));
+        return Stream.concat(past.stream(), toCome.stream()).toList();
+    }
+
+    private static PlanRow row(DrawnRow row, @Nullable Integer order, boolean withPlace) {
+        DrawnStep step = new DrawnStep(
+                row.step(),
+                purpose(row.details().part()),
+                row.what(),
+                row.nodes(),
+                row.pace(),
+                row.when(),
+                row.details().repeat(),
+                row.details().parallel(),
+                withPlace ? row.after() : "",
+                row.details().settings(),
+                row.status().label(),
+                row.forceful(),
+                row.mark().label(),
+                row.review().difference(),
+                script(row));
+        return new PlanRow(order, row.where(), null, row.description(withPlace), row.kind(), step);
+    }
+
+    private static @Nullable PlannedScript script(DrawnRow row) {
+        PlannedScript script = row.details().script();
+        return script != null && row.mark() == RowMark.REMOVED ? script.withoutFiles() : script;
+    }
+
+    private static String purpose(DrawnRow.Part part) {
+        return switch (part) {
+            case COMMAND -> "";
+            case BEFORE -> "before each node";
+            case AFTER -> "after each node, until it exits 0";
+            case RUNNING -> "whether it runs";
+        };
+    }
+}

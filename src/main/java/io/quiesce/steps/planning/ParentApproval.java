@@ -1,0 +1,121 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.questions.StandingApproval;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** The approval of a series covers a child whose fresh plan stays within the plan that was approved for it. */
+@Component
+public final class ParentApproval implements StandingApproval {
+
+    private static final int NAMED = 5;
+
+    private final ChildRuns children;
+    private final Plans plans;
+    private final NodeMachines machines;
+    private final ObjectProvider<Map<String, PlanSurvey>> surveys;
+    private final Transcript transcript;
+    private final DeployedDiagram diagrams;
+
+    ParentApproval(
+            ChildRuns children,
+            Plans plans,
+            NodeMachines machines,
+            ObjectProvider<Map<String, PlanSurvey>> surveys,
+            Transcript transcript,
+            DeployedDiagram diagrams) {
+        this.children = children;
+        this.plans = plans;
+        this.machines = machines;
+        this.surveys = surveys;
+        this.transcript = transcript;
+        this.diagrams = diagrams;
+    }
+
+    @Override
+    public Optional<Grant> covering(String runId) {
+        ChildRun child = children.of(runId).orElse(null);
+        PlannedChild planned = child == null ? null : child.planned();
+        if (child == null || planned == null || planned.equals(PlannedChild.NONE)) {
+            return Optional.empty();
+        }
+        Optional<String> approver = plans.of(child.parentId()).map(StoredPlan::approvedBy);
+        List<PlanChange> changes = approver.isEmpty()
+                ? differs(child, "The plan of the series is not approved.")
+                : changes(child, planned, List.of());
+        if (!changes.isEmpty()) {
+            transcript.note(runId, "The approval of the series does not cover this plan. " + text(changes));
+            return Optional.empty();
+        }
+        return approver.map(person -> new Grant(person, "Approved with the series %s.".formatted(child.parentId())));
+    }
+
+    /**
+     * Returns what the plan of a child holds beyond an approved one; empty if that approval covers it.
+     *
+     * @param notedAgain findings of the child that a renewed plan of its parent shows as notes
+     */
+    public List<PlanChange> changes(ChildRun child, PlannedChild planned, List<Finding> notedAgain) {
+        StoredPlan agreed = plans.of(planned.runId())
+                .filter(plan -> plan.hash().equals(planned.hash()))
+                .orElse(null);
+        StoredPlan now = plans.of(child.id()).orElseThrow();
+        PlanSurvey survey = surveys.getObject().get(now.survey());
+        if (agreed == null || survey == null) {
+            return differs(child, "The approved plan is no longer stored.");
+        }
+        if (children.of(planned.runId())
+                .filter(before -> diagrams.isSameRunbook(before.definitionId(), child.definitionId()))
+                .isEmpty()) {
+            return differs(child, "Another version of the runbook or of its scripts was deployed.");
+        }
+        Class<? extends Surveyed> type = survey.plan();
+        List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
+        changes.addAll(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(now.body())));
+        changes.addAll(
+                PlanChanges.beyond(PlanBody.wholePlan(agreed.body(), type), PlanBody.wholePlan(now.body(), type)));
+        changes.addAll(PlanChanges.neverAccepted(
+                planned.onlyNoted(),
+                now.findings().stream()
+                        .filter(finding -> !notedAgain.contains(finding))
+                        .toList()));
+        return changes.stream().distinct().toList();
+    }
+
+    private List<PlanChange> otherMachines(String plannedId, String runId) {
+        Map<String, NodeMachine> before = machines.seen(plannedId);
+        return machines.seen(runId).values().stream()
+                .filter(now -> !now.equals(before.getOrDefault(now.node(), now)))
+                .map(now -> new PlanChange("differs", now.node(), "Another machine answers at its address."))
+                .toList();
+    }
+
+    private static List<PlanChange> differs(ChildRun child, String what) {
+        return List.of(new PlanChange("differs", child.cluster(), what));
+    }
+
+    private static String text(List<PlanChange> changes) {
+        String first = changes.stream()
+                .limit(NAMED)
+                .map(change -> "%s (%s): %s".formatted(change.where(), change.change(), change.what()))
+                .collect(Collectors.joining(" · "));
+        return changes.size() > NAMED ? "%s · and %d more".formatted(first, changes.size() - NAMED) : first;
+    }
+}

@@ -1,0 +1,170 @@
+package io.quiesce.steps.planning;
+
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.lease.AgreedPlan;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.PlanCompletion;
+import io.quiesce.runbooks.approval.StoredView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** The approval carries over to the new plan only if {@link PlanChanges} finds no change that needs another. */
+@Described(
+        name = "Recheck plan if old",
+        keywords = {"renew", "survey", "stale"},
+        text = "Draw it after the approval. A plan younger than quiesce.plan.fresh-for passes at "
+                + "once. For an older one the pre-flight checks run again. If the result needs a new "
+                + "approval, the step updates planView and raises StepFailed: lead that error back to "
+                + "Approve plan.")
+@Component
+final class RenewOldPlan implements Step {
+
+    private final Plans plans;
+    private final NodeMachines machines;
+    private final Map<String, PlanSurvey> surveys;
+    private final PlanSettings settings;
+    private final RepeatedChecks checks;
+    private final PlanCompletion completion;
+
+    RenewOldPlan(
+            Plans plans,
+            NodeMachines machines,
+            Map<String, PlanSurvey> surveys,
+            PlanSettings settings,
+            RepeatedChecks checks,
+            PlanCompletion completion) {
+        this.plans = plans;
+        this.machines = machines;
+        this.surveys = Map.copyOf(surveys);
+        this.settings = settings;
+        this.checks = checks;
+        this.completion = completion;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        StoredPlan plan = storedPlan(context.runId());
+        // the plan is unapproved if the engine was killed between the second survey and the end of this step
+        if (plan.approvedBy() != null && isFresh(plan, context.now())) {
+            return Outcome.done();
+        }
+        Optional<AgreedPlan> agreed = plan.lastAgreed();
+        if (agreed.isEmpty()) {
+            return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
+        }
+        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
+        if (survey == null) {
+            context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
+            return Outcome.done();
+        }
+        if (!(survey instanceof ComposedSurvey begun && begun.isUnderWay(context))) {
+            checks.repeat(context);
+        }
+        Outcome outcome = survey instanceof ComposedSurvey composed ? composed.repeat(context) : survey.run(context);
+        if (outcome instanceof Outcome.Done surveyed) {
+            return renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed));
+        }
+        return outcome instanceof Outcome.Again ? outcome : Outcome.again(Duration.ZERO);
+    }
+
+    private StoredPlan storedPlan(String runId) {
+        return plans.of(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
+    }
+
+    private boolean isFresh(StoredPlan plan, Instant now) {
+        Stream<Instant> ofChecks = PlanBody.checks(plan.body()).stream().map(RecordedCheck::checkedAt);
+        return Stream.concat(Stream.of(plan.madeAt()), ofChecks)
+                .allMatch(made -> Duration.between(made, now).compareTo(settings.freshFor()) < 0);
+    }
+
+    private Outcome.Done withChecks(String runId, Outcome.Done surveyed) {
+        Map<String, Object> variables = new HashMap<>(surveyed.variables());
+        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        completion.complete(runId).ifPresent(view -> {
+            variables.put("planHash", view.hash());
+            shown.put("planView", view.forForm(runId));
+        });
+        return new Outcome.Done(variables, shown);
+    }
+
+    private Outcome renew(StepContext context, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+        String runId = context.runId();
+        String body = storedPlan(runId).body();
+        WholePlan now = PlanBody.wholePlan(body, survey.plan());
+        WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
+        List<PlanChange> changes = new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.body()), ownChecks(body)));
+        if (survey instanceof ComposedSurvey composed) {
+            changes.addAll(composed.changesOfParts(before.plan(), now.plan()));
+            changes.addAll(PlanChanges.between(
+                    new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
+                    new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
+        } else {
+            // an earlier release listed less of the same diagram, which is no change of the plan
+            boolean isOnlyLonger =
+                    !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
+            changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+        }
+        String verdict = verdict(agreed, changes.size());
+        if (changes.isEmpty()) {
+            plans.approve(runId, agreed.by());
+            machines.approve(runId);
+        }
+        context.note(verdict);
+        return changes.isEmpty()
+                ? surveyed
+                : Outcome.failed(
+                        failure(PLAN_OUTDATED, verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
+    }
+
+    private static List<RecordedCheck> ownChecks(String body) {
+        return PlanBody.checks(body).stream()
+                .filter(check -> !check.id().startsWith(ComposedSurvey.PART_CHECK))
+                .toList();
+    }
+
+    private String verdict(AgreedPlan agreed, int changes) {
+        String result = changes == 0
+                ? "The plan still holds."
+                : "%s %s, so a person decides again."
+                        .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
+        return "The plan that %s approved was older than %s, so the cluster was surveyed again. %s"
+                .formatted(agreed.by(), Durations.text(settings.freshFor()), result);
+    }
+
+    private Failure failure(FailureReason reason, String text) {
+        return Failure.of(reason, name(), text).skippedBy("Nothing can be skipped here.");
+    }
+
+    /** Stores the changes with the new plan, from where the next approval shows them. */
+    private Outcome.Done withChanges(
+            String runId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+        StoredPlan plan = storedPlan(runId);
+        StoredView view = StoredView.in(plan.body()).orElseThrow().withChanges(agreed.by(), changes);
+        plans.keep(runId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
+        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        shown.put("planView", view.forForm(runId));
+        return new Outcome.Done(surveyed.variables(), shown);
+    }
+}

@@ -1,0 +1,114 @@
+package io.quiesce.steps.switching;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.applications.HaltAgain;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.planning.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.StackSupport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Shut down hosts without waiting",
+        keywords = {"power off"},
+        internal = true,
+        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that "
+                + "it is the host of the approved plan. A node of Open vStorage or VxVM goes off only "
+                + "when nothing of it is at stake any more.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        owes = "waitUntilHostsAreOff")
+@Component
+public final class ShutDownHosts implements Step {
+
+    private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
+
+    /** The two steps at which a person can skip a host. */
+    public static final Set<String> PHASE =
+            Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final NodeMachines machines;
+    private final RunValues records;
+    private final List<StackSupport> stacks;
+    private final OwnControllers controllers;
+    private final GoOffRequest request;
+    private final HaltAgain haltAgain;
+    private final MayStop mayStop;
+
+    ShutDownHosts(
+            AnyPlan plans,
+            ChosenNodes nodes,
+            NodeMachines machines,
+            RunValues records,
+            List<StackSupport> stacks,
+            OwnControllers controllers,
+            GoOffRequest request,
+            HaltAgain haltAgain,
+            MayStop mayStop) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.machines = machines;
+        this.records = records;
+        this.stacks = stacks;
+        this.controllers = controllers;
+        this.request = request;
+        this.haltAgain = haltAgain;
+        this.mayStop = mayStop;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
+        Set<String> off = records.off(context.runId());
+        List<Target> going = nodes.withoutSkipped(context, PHASE).stream()
+                .filter(target -> !off.contains(target.node()))
+                .toList();
+        if (going.isEmpty()) {
+            return Outcome.done();
+        }
+        Optional<Failure> owed = stacks.stream()
+                .flatMap(stack -> stack.owedBeforeOff(context, going).stream())
+                .findFirst();
+        if (owed.isPresent()) {
+            // skipping this failure leaves the nodes on; it does not waive the debt
+            return Outcome.disturbed(
+                    owed.get().about(name(), going.stream().map(Target::node).toList()));
+        }
+        Optional<Outcome> refusal =
+                haltAgain.beforePowerOff(context, name(), going).or(() -> mayStop.ask(context, name(), going));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        plans.require(context, SharedSteps.SHUT_DOWN_HOSTS);
+        controllers.beforeChange(context.runId(), going, context.runner());
+        return request.send(context, name(), machineIds(context.runId(), going), SKIPPING);
+    }
+
+    private Map<Target, String> machineIds(String runId, List<Target> targets) {
+        Map<String, NodeMachine> approved = machines.of(runId);
+        Map<Target, String> ids = new TreeMap<>();
+        for (Target target : targets) {
+            NodeMachine machine = approved.get(target.node());
+            ids.put(target, machine == null ? "" : machine.id());
+        }
+        return ids;
+    }
+}

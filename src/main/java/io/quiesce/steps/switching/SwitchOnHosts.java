@@ -1,0 +1,74 @@
+package io.quiesce.steps.switching;
+
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.planning.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.SkippedHosts;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Switch on hosts without waiting",
+        keywords = {"power on", "BMC"},
+        internal = true,
+        text = "The step switches on those of the chosen nodes that have no power. It asks their "
+                + "BMCs to do so, and leaves alone a node that is on. If no BMC can do it, the run asks"
+                + " a person to press the button.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        owes = "waitUntilHostsAnswer")
+@Component
+final class SwitchOnHosts implements Step {
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final SwitchOnRequest request;
+    private final RunValues records;
+
+    SwitchOnHosts(AnyPlan plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.request = request;
+        this.records = records;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
+        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
+        if (chosen.isEmpty()) {
+            return Outcome.done();
+        }
+        plans.require(context, SharedSteps.SWITCH_ON_HOSTS);
+        // a node may come up even if a person skips it
+        chosen.forEach(target -> records.mayComeUp(context.runId(), target.node()));
+        Map<Target, String> byHand = new TreeMap<>();
+        request.send(context, chosen).forEach((target, asked) -> {
+            if (!asked.remark().isEmpty()) {
+                context.note(target.node() + ": " + asked.remark());
+            }
+            if (!asked.underWay()) {
+                byHand.put(target, asked.remark() + ". Switch it on, and retry");
+            }
+        });
+        return byHand.isEmpty()
+                ? Outcome.done()
+                : Outcome.failed(Failures.onNodes(
+                        NODE_NOT_SWITCHED_ON,
+                        name(),
+                        byHand,
+                        "These nodes may stay off; the run goes on with the rest."));
+    }
+}

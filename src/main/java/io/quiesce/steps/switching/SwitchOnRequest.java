@@ -1,0 +1,96 @@
+package io.quiesce.steps.switching;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.remote.power.Power;
+import io.quiesce.remote.power.Switched;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.Sighting;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Switches on silent, powered-off nodes through their power controls. */
+@Component
+public final class SwitchOnRequest {
+
+    private final PresenceProbe presenceProbe;
+    private final OwnControllers controllers;
+    private final Reboots reboots;
+
+    SwitchOnRequest(PresenceProbe presenceProbe, OwnControllers controllers, Reboots reboots) {
+        this.presenceProbe = presenceProbe;
+        this.controllers = controllers;
+        this.reboots = reboots;
+    }
+
+    /**
+     * The outcome for one node.
+     *
+     * @param underWay whether it may come up without anybody's help
+     * @param remark what the power control said, as the end of a sentence
+     */
+    public record SwitchOnProgress(boolean underWay, String remark) {}
+
+    /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
+    public Map<Target, SwitchOnProgress> send(StepContext context, Collection<Target> targets) {
+        Map<Target, SwitchOnProgress> progress = new TreeMap<>();
+        if (targets.isEmpty()) {
+            return progress;
+        }
+        CommandRunner runner = context.runner();
+        Map<Target, Sighting> sightings = presenceProbe.ask(targets, runner);
+        sightings.forEach((target, sighting) -> {
+            if (!sighting.answers()) {
+                reboots.awaitBoot(context.runId(), target.node());
+            }
+        });
+        List<Target> off = sightings.entrySet().stream()
+                .filter(entry -> entry.getValue().isProvedOff())
+                .map(Map.Entry::getKey)
+                .toList();
+        controllers.beforeChange(context.runId(), off, runner);
+        Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
+        byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
+        List<Target> allowed =
+                targets.stream().filter(target -> !byHand.containsKey(target)).toList();
+        if (!allowed.isEmpty()) {
+            Cluster cluster = context.cluster();
+            progress.putAll(
+                    context.fanOut().over(allowed, target -> switchOn(cluster, target, sightings.get(target), runner)));
+        }
+        return progress;
+    }
+
+    private static SwitchOnProgress switchOn(
+            Cluster cluster, Target target, @Nullable Sighting sighting, CommandRunner runner) {
+        if (sighting != null && sighting.presence() == NodePresence.UP) {
+            return new SwitchOnProgress(true, sighting.bothSides().orElse(""));
+        }
+        Node node = cluster.node(target.node()).orElseThrow();
+        if (!node.canBeSwitchedOn()) {
+            return new SwitchOnProgress(false, "no power control switches it on, a person has to");
+        }
+        Switched switched = new Power(runner).on(target);
+        if (switched instanceof Switched.SwitchRefused refused) {
+            return new SwitchOnProgress(false, "its power control refused to switch it on: " + refused.why());
+        }
+        if (switched instanceof Switched.NotSent notSent) {
+            return new SwitchOnProgress(false, "its power control could not be asked: " + notSent.why());
+        }
+        if (switched instanceof Switched.Unclear unclear) {
+            return new SwitchOnProgress(
+                    true, "whether its power control heard the request is not known: " + unclear.why());
+        }
+        return new SwitchOnProgress(true, "its power control was asked to switch it on");
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.steps.switching;
+
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.WrittenDuration;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Wait until hosts answer",
+        keywords = {"boot", "ssh"},
+        text = "Waits until each chosen node runs commands again. It does not check their services.",
+        parts = ChosenNodes.class,
+        inputs =
+                @Described.Input(
+                        name = "within",
+                        label = "Timeout",
+                        text = "How long the boot may take. The self-test alone can take minutes.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "PT15M"),
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+final class WaitUntilHostsAnswer implements Step {
+
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final PowerWait power;
+
+    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, PowerWait power) {
+        this.nodes = nodes;
+        this.records = records;
+        this.power = power;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
+        Outcome done = Outcome.done(
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+        Map<Target, String> silent = power.notUpYet(context, chosen);
+        chosen.stream()
+                .filter(target -> !silent.containsKey(target))
+                .forEach(target -> records.mayComeUp(context.runId(), target.node()));
+        if (silent.isEmpty()) {
+            return done;
+        }
+        Duration waited = context.waited();
+        Duration within = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
+                .orElse(Duration.ofMinutes(15));
+        return waited.compareTo(within) < 0
+                ? Outcome.again(PowerWait.pauseUntilUp(waited))
+                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run goes on without these nodes."));
+    }
+}

@@ -1,0 +1,48 @@
+package io.quiesce.steps.switching;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunValues;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Wait until hosts are off",
+        internal = true,
+        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
+                + " can be read, its power must be off too. The step waits as long as the setting "
+                + "quiesce.drain.down-within says.",
+        parts = ChosenNodes.class,
+        needs = "shutDownHosts",
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+final class WaitUntilHostsAreOff implements Step {
+
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final PowerWait power;
+
+    WaitUntilHostsAreOff(ChosenNodes nodes, RunValues records, PowerWait power) {
+        this.nodes = nodes;
+        this.records = records;
+        this.power = power;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        List<Target> left = nodes.withoutSkipped(context, ShutDownHosts.PHASE);
+        Outcome done = Outcome.done(
+                Map.of("hostsLeftOut", left.size() < nodes.of(context).size()));
+        Set<String> off = records.off(context.runId());
+        List<Target> waitedFor =
+                left.stream().filter(target -> !off.contains(target.node())).toList();
+        return power.untilOff(context, name(), waitedFor, target -> records.wentOff(context.runId(), target.node()))
+                .orElse(done);
+    }
+}

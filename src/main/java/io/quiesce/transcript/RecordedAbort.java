@@ -1,4 +1,0 @@
-package io.quiesce.transcript;
-
-/** Who aborted a run, and why. */
-public record RecordedAbort(String person, String reason) {}

@@ -1,5 +1,0 @@
-/** Copies what earlier releases have recorded into the audit log. */
-@NullMarked
-package io.quiesce.transcript.earlier;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.quiesce.vxvm.cluster;
-
-/** The states of a node in its cluster, as vxclustadm(1M) lists them. */
-public enum MembershipState {
-    MEMBER,
-    JOINING,
-    ABORTING,
-    OUT
-}

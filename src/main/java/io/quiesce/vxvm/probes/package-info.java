@@ -1,5 +1,0 @@
-/** The read-only commands that ask one member for its whole state. */
-@NullMarked
-package io.quiesce.vxvm.probes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The steps that bring a node back into the cluster, with its mounts and service groups. */
-@NullMarked
-package io.quiesce.vxvm.steps.rejoin;
-
-import org.jspecify.annotations.NullMarked;

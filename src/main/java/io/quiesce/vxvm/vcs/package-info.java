@@ -1,5 +1,0 @@
-/** Service groups under VCS: their state, their dependencies, and the order in which they move. */
-@NullMarked
-package io.quiesce.vxvm.vcs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Disk groups, shared volumes and mounts, and what holds them open. */
-@NullMarked
-package io.quiesce.vxvm.volumes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package io.quiesce.web.answering;
+
+import io.quiesce.access.ReservedRight;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.runbooks.questions.PlanAtApproval;
+import io.quiesce.runbooks.questions.TaskQuestions;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.history.ActivityQueries;
+import io.quiesce.web.history.OpenTask;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.starting.GivenValues;
+import io.quiesce.web.visitor.Visitor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.camunda.bpm.engine.AuthorizationException;
+import org.camunda.bpm.engine.FormService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lists a run's questions and accepts answers. Answers pass the same checks as in Tasklist. Thread-safe. */
+@Component
+public final class RunQuestions {
+
+    private final ActivityQueries activityQueries;
+    private final RunList runs;
+    private final TaskQuestions questions;
+    private final PlanAtApproval plans;
+    private final FormService forms;
+    private final ChildRuns children;
+    private final ClusterPrivileges privileges;
+    private final Leases leases;
+
+    RunQuestions(
+            ActivityQueries activityQueries,
+            RunList runs,
+            TaskQuestions questions,
+            PlanAtApproval plans,
+            FormService forms,
+            ChildRuns children,
+            ClusterPrivileges privileges,
+            Leases leases) {
+        this.activityQueries = activityQueries;
+        this.runs = runs;
+        this.questions = questions;
+        this.plans = plans;
+        this.forms = forms;
+        this.children = children;
+        this.privileges = privileges;
+        this.leases = leases;
+    }
+
+    /** Returns the open questions, the oldest first. Those of a series are followed by those of its current child. */
+    public List<OpenQuestion> open(String runId, Visitor visitor) {
+        if (runs.rootOf(runId).isEmpty()) {
+            throw runs.unknown(runId);
+        }
+        List<OpenQuestion> open = openIn(runId, "", visitor);
+        runs.facts(children.activeIds(runId))
+                .forEach(child -> open.addAll(
+                        openIn(child.id(), child.node().isEmpty() ? child.cluster() : child.node(), visitor)));
+        return open;
+    }
+
+    /** @throws RequestRefused if the run has never asked this, or waits for the answer no more */
+    public OpenQuestion one(String runId, String taskId, Visitor visitor) {
+        requireTaskOf(runId, taskId);
+        return open(runId, visitor).stream()
+                .filter(question -> question.task().equals(taskId))
+                .findFirst()
+                .orElseThrow(() -> RequestRefused.notNow("This question is over, so your answer does not count."));
+    }
+
+    private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
+        List<OpenQuestion> open = new ArrayList<>();
+        for (OpenTask task : activityQueries.tasks(runId)) {
+            String cluster = leases.ofAnyRun(runId).map(Lease::cluster).orElse("");
+            questions
+                    .of(task.id(), visitor.person(), visitor.groups())
+                    .ifPresent(question -> open.add(new OpenQuestion(
+                            runId,
+                            node,
+                            task,
+                            question,
+                            plans.of(task.id()).orElse(null),
+                            privileges.mayStart(visitor, cluster),
+                            privileges.whoMayAnswer(cluster, task))));
+        }
+        return open;
+    }
+
+    /**
+     * Answers a question, even if another person has claimed it.
+     *
+     * @param plan the fingerprint of the plan that the person read; the answer is refused if the run has another now
+     * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
+     */
+    public void answer(String runId, String taskId, Optional<String> plan, Map<String, @Nullable Object> answer) {
+        requireTaskOf(runId, taskId);
+        plan.ifPresent(read -> requireSamePlan(taskId, read));
+        try {
+            forms.submitTaskForm(taskId, GivenValues.variables(answer));
+        } catch (AuthorizationException noRight) {
+            String why = noRight instanceof ReservedRight reserved
+                    ? reserved.getMessage()
+                    : "You may read this question, not answer it.";
+            throw RequestRefused.notAllowed(why).asRecorded();
+        }
+    }
+
+    private void requireTaskOf(String runId, String taskId) {
+        Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
+        Optional<String> itsSeries = runOfTask.flatMap(children::of).map(ChildRun::parentId);
+        if (!runOfTask.equals(Optional.of(runId)) && !itsSeries.equals(Optional.of(runId))) {
+            throw RequestRefused.unknown("question in this run", taskId);
+        }
+    }
+
+    private void requireSamePlan(String taskId, String read) {
+        plans.of(taskId)
+                .map(plan -> plan.view().path("hash").asText())
+                .filter(current -> !current.equals(read))
+                .ifPresent(current -> {
+                    throw RequestRefused.notNow(
+                            "The plan has changed since you read it: its fingerprint is %s, not %s. Read it again."
+                                    .formatted(current, read));
+                });
+    }
+}

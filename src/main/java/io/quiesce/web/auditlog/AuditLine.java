@@ -1,0 +1,96 @@
+package io.quiesce.web.auditlog;
+
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.AuditKind;
+import io.quiesce.runbooks.forms.VisibleText;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** One entry in the words of the page. Every text has its invisible characters made visible. */
+public record AuditLine(AuditEntry entry, ZoneId zone) {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final Set<AuditKind> BAD =
+            EnumSet.of(AuditKind.RUN_ABORTED, AuditKind.RUN_DELETED, AuditKind.HISTORY_DELETED, AuditKind.SEAL_BROKEN);
+    private static final Set<AuditKind> REFUSED =
+            EnumSet.of(AuditKind.LOGIN_FAILED, AuditKind.REFUSED, AuditKind.INVENTORY_REFUSED);
+    private static final List<String> DETAILS =
+            List.of("address", "warnings", "accepted", "changed", "byTokenName", "repeats");
+
+    public String time() {
+        return TIME.format(entry.at().atZone(zone));
+    }
+
+    public String person() {
+        return VisibleText.in(entry.person());
+    }
+
+    public String kind() {
+        return AuditKind.named(entry.kind()).map(AuditKind::label).orElseGet(() -> VisibleText.in(entry.kind()));
+    }
+
+    /** Returns the classes that draw the entry's sign; empty for an ordinary entry. */
+    public String sign() {
+        if (entry.forced()) {
+            return "q-sign";
+        }
+        if (BAD.stream().anyMatch(entry::is)) {
+            return "q-status q-status-critical";
+        }
+        return REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
+    }
+
+    /** Earlier releases have recorded each poll of a flush as a change, and their events are sealed. */
+    public boolean isPoll() {
+        return entry.is(AuditKind.HOST_POLLED)
+                || (entry.is(AuditKind.HOST_CHANGED) && entry.text().startsWith("Sent 'volumes-poll' "));
+    }
+
+    public boolean isForce() {
+        return entry.is(AuditKind.FORCED);
+    }
+
+    public String text() {
+        return VisibleText.in(entry.text());
+    }
+
+    public String comment() {
+        return quoted(entry.comment());
+    }
+
+    public String secondPerson() {
+        return VisibleText.in(entry.secondPerson());
+    }
+
+    public String secondComment() {
+        return quoted(entry.detail("secondComment"));
+    }
+
+    /** Returns the details that the text leaves out and a reader asks for. The exports have all. */
+    public String details() {
+        return DETAILS.stream()
+                .filter(entry.details()::containsKey)
+                // earlier releases have only the codes of accepted warnings
+                .filter(name ->
+                        !name.equals("accepted") || entry.detail("warnings").isEmpty())
+                .map(name -> (name.equals("byTokenName") ? "with the token" : name) + ": "
+                        + VisibleText.in(entry.detail(name)))
+                .collect(Collectors.joining(" · "));
+    }
+
+    public String cluster() {
+        return VisibleText.in(entry.cluster());
+    }
+
+    public String node() {
+        return VisibleText.in(entry.node());
+    }
+
+    private static String quoted(String comment) {
+        return comment.isEmpty() ? "" : ": “" + VisibleText.in(comment) + "”";
+    }
+}

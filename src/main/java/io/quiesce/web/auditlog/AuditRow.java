@@ -1,0 +1,87 @@
+package io.quiesce.web.auditlog;
+
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.AuditKind;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A row of the page: one entry, or the changes or the polls that one run sent on one day.
+ *
+ * @param lines newest first; never empty
+ * @param day the heading above the row; empty unless the row is the first of its day
+ * @param firstSealed whether the line that marks the end of the seal stands above the row
+ */
+public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
+
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
+
+    /** Changes share a row if they agree in all that the row says about them. */
+    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed, boolean isPoll) {}
+
+    /**
+     * @param entries newest first
+     * @param unsealed the numbers of the entries that no seal covers. They need not be the newest
+     */
+    public static List<AuditRow> of(List<AuditEntry> entries, Set<Long> unsealed, ZoneId zone) {
+        List<List<AuditLine>> groups = folded(entries, unsealed, zone);
+        int firstSealed = groups.size();
+        while (firstSealed > 0
+                && !unsealed.contains(groups.get(firstSealed - 1).get(0).entry().no())) {
+            firstSealed--;
+        }
+        List<AuditRow> rows = new ArrayList<>();
+        String previousDay = "";
+        for (List<AuditLine> lines : groups) {
+            String day = DAY.format(lines.get(0).entry().at().atZone(zone));
+            rows.add(new AuditRow(lines, day.equals(previousDay) ? "" : day, rows.size() == firstSealed));
+            previousDay = day;
+        }
+        return rows;
+    }
+
+    private static List<List<AuditLine>> folded(List<AuditEntry> entries, Set<Long> unsealed, ZoneId zone) {
+        Map<Object, List<AuditLine>> groups = new LinkedHashMap<>();
+        for (AuditEntry entry : entries) {
+            LocalDate day = LocalDate.ofInstant(entry.at(), zone);
+            AuditLine line = new AuditLine(entry, zone);
+            Object key = (entry.is(AuditKind.HOST_CHANGED) || line.isPoll()) && !entry.forced()
+                    ? new Fold(
+                            entry.runId(),
+                            entry.person(),
+                            entry.cluster(),
+                            day,
+                            unsealed.contains(entry.no()),
+                            line.isPoll())
+                    : entry.no();
+            groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(line);
+        }
+        return List.copyOf(groups.values());
+    }
+
+    public AuditLine newest() {
+        return lines.get(0);
+    }
+
+    public boolean isFolded() {
+        return lines.size() > 1;
+    }
+
+    /** Names the hosts of folded changes. */
+    public String title() {
+        long hosts = lines.stream().map(AuditLine::node).distinct().count();
+        return (newest().isPoll() ? "Polled " : "Changed ") + (hosts == 1 ? newest().node() : hosts + " hosts");
+    }
+
+    public String extent() {
+        return (newest().isPoll() ? "since " : lines.size() + " changes since ")
+                + lines.get(lines.size() - 1).time().substring(0, "00:00".length());
+    }
+}

@@ -1,0 +1,174 @@
+package io.quiesce.web.auditlog;
+
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.audit.AuditCategory;
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.web.auditlog.IndexWalk.Position;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds entries of the audit log, newest first. Thread-safe.
+ *
+ * <p>Indexes answer every filter but the text, and counts stop at {@link #MAX_COUNTED}. If the other filters leave more
+ * entries than that, a search by text covers the {@link #RECENT} newest of its period and says so, unless it asks for
+ * the whole. The runs that it finds by their reason are searched however old they are.
+ */
+@Component
+public final class AuditSearch {
+
+    static final int PAGE = 200;
+    static final int MAX_COUNTED = 1_000;
+
+    /** About as many rows as H2 reads from its file in a tenth of a second. */
+    static final int RECENT = 5_000;
+
+    /** @param kind the value of the parameter; empty for all kinds */
+    public record Tab(String kind, String label, long count, boolean more) {
+
+        public String countText() {
+            return String.format(Locale.ENGLISH, more ? "%,d+" : "%,d", count);
+        }
+    }
+
+    /**
+     * @param tabs the matches of each kind, on all pages
+     * @param older whether another page follows
+     * @param searchedSince present if earlier entries of the period were not searched
+     */
+    public record Found(List<Tab> tabs, List<AuditEntry> entries, boolean older, Optional<Instant> searchedSince) {
+
+        public String lastNumber() {
+            return Long.toString(entries.get(entries.size() - 1).no());
+        }
+    }
+
+    private final JdbcClient jdbc;
+
+    AuditSearch(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** @throws RequestRefused if the search continues after an entry that does not exist */
+    public Found page(AuditQuery asked) {
+        Optional<Instant> since = searchLimit(asked);
+        RunsByReason runs = RunsByReason.find(jdbc, asked);
+        Supplier<List<IndexWalk>> matches = () -> {
+            List<IndexWalk> all = new ArrayList<>(
+                    IndexWalk.overMatches(jdbc, since.map(asked::since).orElse(asked), runs));
+            since.ifPresent(any -> all.addAll(IndexWalk.overRuns(jdbc, asked, runs)));
+            return all;
+        };
+        List<IndexWalk> walks = matches.get();
+        List<Tab> tabs = tabs(walks);
+        List<Long> numbers = take(shown(asked, asked.has("before") ? matches.get() : walks), PAGE + 1);
+        return new Found(
+                tabs, entries(numbers.subList(0, Math.min(PAGE, numbers.size()))), numbers.size() > PAGE, since);
+    }
+
+    /**
+     * Returns all matches in batches, the last of which is empty. Entries that are newer than this call are left out.
+     *
+     * @throws RequestRefused if the search continues after an entry that does not exist
+     */
+    public Supplier<List<AuditEntry>> all(AuditQuery query) {
+        List<IndexWalk> walks = shown(query, IndexWalk.overMatches(jdbc, query, RunsByReason.find(jdbc, query)));
+        walks.forEach(IndexWalk::ahead);
+        return () -> entries(take(walks, PAGE));
+    }
+
+    private Optional<Instant> searchLimit(AuditQuery query) {
+        if (query.has("whole") || !query.has("text")) {
+            return Optional.empty();
+        }
+        return jdbc.sql("select happened_at from audit_event where happened_at >= ? and happened_at < ?"
+                        + " order by happened_at desc limit 1 offset " + RECENT)
+                .param(query.from().orElse(Instant.EPOCH).atOffset(ZoneOffset.UTC))
+                .param(query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")).atOffset(ZoneOffset.UTC))
+                .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
+                .optional()
+                .filter(limit -> count(IndexWalk.overCandidates(jdbc, query).stream()) > MAX_COUNTED);
+    }
+
+    private static List<Tab> tabs(List<IndexWalk> walks) {
+        List<Tab> tabs = new ArrayList<>();
+        for (AuditCategory category : AuditCategory.values()) {
+            long count = count(walks.stream().filter(walk -> walk.category() == category));
+            tabs.add(new Tab(category.value(), category.label(), Math.min(count, MAX_COUNTED), count > MAX_COUNTED));
+        }
+        long all = tabs.stream().mapToLong(Tab::count).sum();
+        tabs.add(0, new Tab("", "All", all, tabs.stream().anyMatch(Tab::more)));
+        return tabs;
+    }
+
+    private static long count(Stream<IndexWalk> walks) {
+        return walks.flatMap(walk -> walk.ahead().stream())
+                .map(Position::no)
+                .distinct()
+                .count();
+    }
+
+    private List<IndexWalk> shown(AuditQuery query, List<IndexWalk> all) {
+        List<IndexWalk> walks =
+                all.stream().filter(walk -> query.shows(walk.category())).toList();
+        if (query.has("before")) {
+            Position last = jdbc.sql("select happened_at, no from audit_event where no = ?")
+                    .param(Long.parseLong(query.value("before")))
+                    .query(Position.OF_ROW)
+                    .optional()
+                    .orElseThrow(() -> RequestRefused.unknown("entry", query.value("before")));
+            walks.forEach(walk -> walk.startAfter(last));
+        }
+        return walks;
+    }
+
+    /** Merges the walks, and returns the numbers of the next entries. */
+    private static List<Long> take(List<IndexWalk> walks, int atMost) {
+        List<Long> numbers = new ArrayList<>();
+        while (numbers.size() < atMost) {
+            List<Deque<Position>> open = walks.stream()
+                    .map(IndexWalk::ahead)
+                    .filter(ahead -> !ahead.isEmpty())
+                    .toList();
+            if (open.isEmpty()) {
+                break;
+            }
+            long newest = open.stream()
+                    .map(Deque::getFirst)
+                    .min(Position.NEWEST_FIRST)
+                    .orElseThrow()
+                    .no();
+            // two walks find an entry whose person is also its second person
+            open.stream().filter(ahead -> ahead.getFirst().no() == newest).forEach(Deque::removeFirst);
+            numbers.add(newest);
+        }
+        return numbers;
+    }
+
+    private List<AuditEntry> entries(List<Long> numbers) {
+        if (numbers.isEmpty()) {
+            return List.of();
+        }
+        return jdbc
+                .sql("select * from audit_event where no in (:numbers)")
+                .param("numbers", numbers)
+                .query(AuditEntry::read)
+                .list()
+                .stream()
+                .sorted(Comparator.comparing(AuditEntry::at)
+                        .thenComparingLong(AuditEntry::no)
+                        .reversed())
+                .toList();
+    }
+}

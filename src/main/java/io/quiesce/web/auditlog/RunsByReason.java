@@ -1,0 +1,54 @@
+package io.quiesce.web.auditlog;
+
+import io.quiesce.record.audit.AuditKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * The runs whose reason has a word of a search. Such a word matches each event of the run. A child run has the reason of
+ * its parent, so it is found too.
+ */
+record RunsByReason(Map<String, List<String>> byWord) {
+
+    /** A word that more reasons have matches only the events of the newest runs. */
+    private static final int MAX_RUNS = 2_000;
+
+    /** The events of this many runs are read whole, however old they are. A large series has a run for each node. */
+    private static final int FEW = 500;
+
+    static RunsByReason find(JdbcClient jdbc, AuditQuery query) {
+        Map<String, List<String>> byWord = new HashMap<>();
+        String sql =
+                "select run_id from audit_event where kind = ? and comment_text ilike ? escape '!' order by kind desc, no desc limit "
+                        + MAX_RUNS;
+        for (String word : query.words()) {
+            byWord.put(
+                    word,
+                    jdbc.sql(sql)
+                            .params(AuditKind.RUN_STARTED.value(), pattern(word))
+                            .query((row, index) -> row.getString(1))
+                            .list());
+        }
+        return new RunsByReason(byWord);
+    }
+
+    /** Returns the pattern for {@code ilike}, with {@code !} as its escape character. */
+    static String pattern(String word) {
+        return "%" + word.replaceAll("[!%_]", "!$0") + "%";
+    }
+
+    List<String> of(String word) {
+        return byWord.getOrDefault(word, List.of());
+    }
+
+    /** Returns the runs of the words that only few reasons have. */
+    List<String> few() {
+        return byWord.values().stream()
+                .filter(runs -> runs.size() <= FEW)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,21 @@
+package io.quiesce.web.control;
+
+/** Why a cluster is not free although its run is over. */
+public enum KeptReason {
+    /** The clean-up is in progress. */
+    cleaning("Being cleaned up"),
+    /** The clean-up failed and waits for a person. */
+    stuck("Cleaning up is stuck"),
+    /** A command of the run may still be running on a node. */
+    unknown("Effect unknown");
+
+    private final String label;
+
+    KeptReason(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+}

@@ -1,0 +1,105 @@
+package io.quiesce.web.control;
+
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunState;
+import io.quiesce.web.history.RunbookEnd;
+import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.search.RunQuery;
+import io.quiesce.web.search.RunSearch;
+import io.quiesce.web.visitor.Visitor;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.camunda.bpm.engine.HistoryService;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.history.HistoricVariableUpdate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the runbook and values to repeat a run that has ended. Thread-safe. */
+@Component
+public final class RepeatedRun {
+
+    private static final String NAME = "Repeat this run";
+    private static final String PURPOSE = "With the same values. You see a new plan before anything is done.";
+
+    private final JdbcClient jdbc;
+    private final HistoryService history;
+    private final IdentityService identity;
+    private final RunSearch search;
+    private final StartableRunbooks startable;
+
+    RepeatedRun(
+            JdbcClient jdbc,
+            HistoryService history,
+            IdentityService identity,
+            RunSearch search,
+            StartableRunbooks startable) {
+        this.jdbc = jdbc;
+        this.history = history;
+        this.identity = identity;
+        this.search = search;
+        this.startable = startable;
+    }
+
+    /** Returns empty if the runbook is gone, or if a power failure started the run. */
+    public Optional<StartButton> button(RunFacts run) {
+        String runbook = run.runbook().key();
+        boolean repeatable =
+                startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook))
+                        && !isOfPowerFailure(run.id());
+        String action = "/runs/%s/again".formatted(run.id());
+        return repeatable ? Optional.of(new StartButton(NAME, PURPOSE, runbook, run.node(), action)) : Optional.empty();
+    }
+
+    private boolean isOfPowerFailure(String runId) {
+        return !jdbc.sql("select root_id from power_failure_run where root_id = ? and begun_by_it")
+                .param(runId)
+                .query(String.class)
+                .list()
+                .isEmpty();
+    }
+
+    /** Whether the run has ended because every answer to its plan was a rejection, and no runbook follows its end. */
+    public boolean isRejected(RunFacts run) {
+        if (run.state() != RunState.ended
+                || startable.ends().of(run).flatMap(RunbookEnd::next).isPresent()) {
+            return false;
+        }
+        List<String> answers = jdbc.sql("select choice from decision where root_id = ? and task = 'Task_ApprovePlan'")
+                .param(run.id())
+                .query(String.class)
+                .list();
+        return !answers.isEmpty() && answers.stream().allMatch("reject"::equals);
+    }
+
+    /** Whether no other run has taken the lock of its cluster since. */
+    public boolean isLast(RunFacts run) {
+        RunQuery ofCluster = RunQuery.of(Map.of("cluster", run.cluster(), "kind", "maintenance"), ZoneOffset.UTC);
+        return search.all(ofCluster, 1).equals(List.of(run.id()));
+    }
+
+    /** Whether a run has taken the lock of the cluster since this one started. */
+    public boolean hasSuccessor(RunFacts run) {
+        String since = run.started().plusMillis(1).toString();
+        RunQuery later =
+                RunQuery.of(Map.of("cluster", run.cluster(), "kind", "maintenance", "from", since), ZoneOffset.UTC);
+        return !search.all(later, 1).isEmpty();
+    }
+
+    /** Returns the variables that the run was started with. */
+    public Map<String, Object> values(String runId) {
+        Map<String, Object> values = new HashMap<>();
+        var query = history.createHistoricDetailQuery()
+                .processInstanceId(runId)
+                .variableUpdates()
+                .initial()
+                .disableCustomObjectDeserialization();
+        Visitor.bypassingRights(identity, query::list).stream()
+                .map(HistoricVariableUpdate.class::cast)
+                .forEach(given -> values.put(given.getVariableName(), given.getTypedValue()));
+        return values;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What people do to a run besides answering it: abort, retry, give back its cluster, start the next one. It also
+ * deletes old runs.
+ */
+@NullMarked
+package io.quiesce.web.control;
+
+import org.jspecify.annotations.NullMarked;

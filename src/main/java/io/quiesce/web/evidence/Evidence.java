@@ -1,0 +1,467 @@
+package io.quiesce.web.evidence;
+
+import static java.time.ZoneOffset.UTC;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.record.transcript.BugReports;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Repetition;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.decisions.Decision.Confirmation;
+import io.quiesce.web.evidence.LeftOut.Treatment;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads a run's transcript in portions that a page can show. Thread-safe. */
+@Component
+public final class Evidence {
+
+    /** How much of an output is returned with its command. {@link #output} returns the whole stored text. */
+    static final int FIRST_CHARACTERS = 4096;
+
+    /** Matches commands that may have changed something. A query to a power control counts as a read. */
+    public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
+
+    private static final String COMMANDS =
+            """
+            select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
+                coalesce(detail, '') as detail, (%s) as is_change, sentence, script_sha256,
+                (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
+            from command c"""
+                    .formatted(ACTS);
+
+    /** Longer than any stored output. H2 rejects a length near the largest integer. */
+    private static final int ALL_CHARACTERS = 100_000_000;
+
+    // each command matches exactly one of the following four conditions
+    static final String FINE = "outcome = 'exited' and exit_code = 0";
+
+    static final String ANSWERED = "(outcome = 'exited' and exit_code <> 0 or outcome = 'not started')";
+    static final String UNKNOWN = "outcome in ('timed out', 'connection lost')";
+    static final String UNDERWAY = "outcome is null";
+
+    private final JdbcClient jdbc;
+    private final BugReports reports;
+    private final Decisions decisions;
+
+    Evidence(JdbcClient jdbc, BugReports reports, Decisions decisions) {
+        this.jdbc = jdbc;
+        this.reports = reports;
+        this.decisions = decisions;
+    }
+
+    /** The drains of a run, in the order in which each was last sampled. */
+    public List<String> drains(String runId) {
+        return jdbc.sql("select drain from sample where root_id = ? group by drain order by max(no)")
+                .param(runId)
+                .query(String.class)
+                .list();
+    }
+
+    /** Returns a drain with its latest {@code atMost} samples. */
+    public DrainChart drain(String runId, String name, int atMost) {
+        List<ChartSample> newestFirst = samples(runId, name, atMost);
+        LatestSample last = jdbc.sql(
+                        "select rest, sentence from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
+                .params(runId, name)
+                .query(LatestSample.class)
+                .single();
+        List<long[]> points = new ArrayList<>();
+        newestFirst.forEach(sample -> points.add(new long[] {sample.at().toEpochMilli(), sample.left()}));
+        Collections.reverse(points);
+        ChartSample latest = newestFirst.get(0);
+        return new DrainChart(
+                name,
+                latest.unit(),
+                latest.total(),
+                latest.left(),
+                latest.at(),
+                points,
+                jsonOrText(last.rest()),
+                last.sentence());
+    }
+
+    private record LatestSample(String rest, String sentence) {}
+
+    private record ChartSample(Instant at, long left, long total, String unit) {}
+
+    private List<ChartSample> samples(String runId, String drain, int atMost) {
+        return jdbc.sql(
+                        """
+                        select taken_at, remaining, total, unit from sample
+                        where root_id = ? and drain = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .params(runId, drain)
+                .query((row, index) -> new ChartSample(
+                        row.getTimestamp(1).toInstant(), row.getLong(2), row.getLong(3), row.getString(4)))
+                .list();
+    }
+
+    private static JsonNode jsonOrText(String stored) {
+        return Json.parse(stored).orElseGet(() -> TextNode.valueOf(stored));
+    }
+
+    public long count(String runId, CommandQuery query) {
+        return jdbc.sql("select count(*) from command c where root_id = :root" + query.condition())
+                .param("root", runId)
+                .params(query.parameters())
+                .query(Long.class)
+                .single();
+    }
+
+    /**
+     * Returns the latest matching commands of a run, the newest first.
+     *
+     * @param before only commands with a lower number are returned
+     * @param names maps a step's id to its label
+     */
+    public List<ListedCommand> commands(
+            String runId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
+        List<ListedCommand> sent = jdbc.sql(
+                        "%s where root_id = :root and no < :before%s order by no desc fetch first %s rows only"
+                                .formatted(COMMANDS, query.condition(), atMost))
+                .param("root", runId)
+                .param("before", before)
+                .params(query.parameters())
+                .query((row, index) -> command(row, names))
+                .list();
+        return withOutputs(sent, FIRST_CHARACTERS);
+    }
+
+    /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
+    public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
+        List<ListedCommand> sent = jdbc.sql(
+                        COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
+                .params(runId, after)
+                .query((row, index) -> command(row, names))
+                .list();
+        return withOutputs(sent, ALL_CHARACTERS);
+    }
+
+    private List<ListedCommand> withOutputs(List<ListedCommand> sent, int characters) {
+        if (sent.isEmpty()) {
+            return List.of();
+        }
+        List<Long> numbers = sent.stream().map(ListedCommand::no).toList();
+        Map<String, ListedOutput> outputs = outputs(numbers, characters);
+        return sent.stream()
+                .map(bare -> bare.withOutputs(outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
+                .toList();
+    }
+
+    /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
+    public List<CommandTally> grid(String runId, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
+                            sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end)
+                        from command
+                        where root_id = ?
+                        group by node, step
+                        order by min(no)"""
+                                .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY))
+                .param(runId)
+                .query((row, index) -> new CommandTally(
+                        row.getString(1),
+                        row.getString(2),
+                        names.apply(row.getString(2)),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getLong(6)))
+                .list();
+    }
+
+    private static ListedCommand command(ResultSet row, UnaryOperator<String> names) throws SQLException {
+        Instant sent = row.getTimestamp("sent_at").toInstant();
+        Timestamp end = row.getTimestamp("ended_at");
+        Instant ended = end == null ? null : end.toInstant();
+        String step = row.getString("step");
+        return new ListedCommand(
+                row.getLong("no"),
+                step,
+                names.apply(step),
+                row.getString("node"),
+                row.getString("kind"),
+                row.getBoolean("is_change"),
+                row.getString("line"),
+                row.getString("sentence"),
+                inputDigest(row),
+                row.getString("person"),
+                sent,
+                ended,
+                ended == null ? null : Math.max(0, Duration.between(sent, ended).toMillis()),
+                row.getString("outcome"),
+                row.getObject("exit_code", Integer.class),
+                row.getString("detail"),
+                null,
+                null);
+    }
+
+    private static @Nullable InputDigest inputDigest(ResultSet row) throws SQLException {
+        String script = row.getString("script_sha256");
+        if (script != null) {
+            return new InputDigest(row.getLong("script_bytes"), script);
+        }
+        String text = row.getString("input");
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return text.isEmpty() ? null : new InputDigest(bytes.length, Sha256.of(bytes));
+    }
+
+    private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
+        Map<String, ListedOutput> outputs = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select command_no, stream, substring(text from 1 for %s) as beginning,
+                            char_length(text) as kept, bytes, sha256, repeats
+                        from command_output
+                        where command_no in (:numbers)"""
+                                .formatted(characters))
+                .param("numbers", numbers)
+                .query(row -> {
+                    // an exported file cannot fetch the lines that an output repeats
+                    boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;
+                    boolean cut = row.getLong("kept") > characters || offersRepeated;
+                    outputs.put(
+                            row.getLong("command_no") + " " + row.getString("stream"),
+                            new ListedOutput(
+                                    row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
+                });
+        return outputs;
+    }
+
+    /** Returns the whole stored text of one output stream; empty if the run has no such output. */
+    public Optional<String> output(String runId, long number, String stream) {
+        return jdbc.sql(
+                        """
+                        select o.text, earlier.text as repeated from command_output o
+                        join command c on c.no = o.command_no
+                        left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
+                        where c.root_id = ? and c.no = ? and o.stream = ?""")
+                .params(runId, number, stream)
+                .query((row, index) -> row.getString("repeated") == null
+                        ? row.getString("text")
+                        : Repetition.whole(row.getString("text"), row.getString("repeated")))
+                .optional();
+    }
+
+    /** Returns a command's standard input, or the text of its script; empty if it had neither. */
+    public Optional<String> input(String runId, long number) {
+        return jdbc.sql(
+                        """
+                        select coalesce(t.text, c.input) from command c
+                        left join script_text t on t.sha256 = c.script_sha256
+                        where c.root_id = ? and c.no = ? and (c.input <> '' or t.sha256 is not null)""")
+                .params(runId, number)
+                .query(String.class)
+                .optional();
+    }
+
+    /** Returns the distinct standard inputs and scripts of a run's commands. */
+    public List<ExportedInput> inputs(String runId) {
+        return jdbc.sql(
+                        """
+                        select distinct input from command where root_id = :root and input <> ''
+                        union all
+                        select text from script_text
+                        where sha256 in (select script_sha256 from command where root_id = :root)""")
+                .param("root", runId)
+                .query((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)))
+                .list();
+    }
+
+    /** Returns the latest decisions, the newest first. */
+    public List<ListedDecision> decisions(String runId, int atMost, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select no, decided_at, task, person, choice, comment_text,
+                            coalesce(nullif(choice_label, ''), choice) as label
+                        from decision
+                        where root_id = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .param(runId)
+                .query((row, index) -> decision(row, names))
+                .list();
+    }
+
+    /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
+    public List<ChildDecision> decisionsOfChildren(String runId, int atMost, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select root_id, no, decided_at, task, person, choice, comment_text,
+                            coalesce(nullif(choice_label, ''), choice) as label
+                        from child_run k join decision d on d.root_id = k.child_id
+                        where k.parent_id = ?
+                            and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .param(runId)
+                .query((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)))
+                .list();
+    }
+
+    private static ListedDecision decision(ResultSet row, UnaryOperator<String> names) throws SQLException {
+        return new ListedDecision(
+                row.getLong("no"),
+                row.getTimestamp("decided_at").toInstant(),
+                row.getString("task"),
+                names.apply(row.getString("task")),
+                row.getString("person"),
+                row.getString("choice"),
+                row.getString("label"),
+                row.getString("comment_text"));
+    }
+
+    /** Returns the changes that the children of a series have sent, the newest first. */
+    public List<ChildChange> changesOfChildren(String runId, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select c.root_id, min(c.sent_at), c.node, c.step, max(c.sentence)
+                        from child_run k join command c on c.root_id = k.child_id
+                        where k.parent_id = ? and k.planned_id is not null and %s
+                        group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
+                                .formatted(ACTS))
+                .param(runId)
+                .query((row, index) -> new ChildChange(
+                        row.getString(1),
+                        row.getTimestamp(2).toInstant(),
+                        row.getString(3),
+                        Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4)))))
+                .list();
+    }
+
+    /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
+    public List<LeftOut> leftOut(String runId) {
+        return decisions.of(runId).stream()
+                .flatMap(decision -> Treatment.of(decision).flatMap(way -> leftOut(runId, decision, way)).stream())
+                .toList();
+    }
+
+    /** Places a decision at the task where it took effect; empty if the engine's history lacks that task. */
+    private Optional<LeftOut> leftOut(String runId, Decision decision, Treatment way) {
+        String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
+        String person = decision.confirmedBy().orElse(decision.person());
+        return jdbc
+                .sql(
+                        """
+                        select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
+                            d.decided_at as at, d.question is not null as typed
+                        from decision d
+                        join ACT_HI_TASKINST t on t.ID_ = d.task_id
+                        join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
+                        where d.root_id = ? and d.task_id = ?""")
+                .params(runId, taskId)
+                .query((row, index) -> new AnsweredTask(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getTimestamp(3).toInstant(),
+                        row.getTimestamp(4).toInstant(),
+                        row.getBoolean(5)))
+                .list()
+                .stream()
+                .findFirst()
+                .map(task -> new LeftOut(
+                        task.instance(),
+                        task.task(),
+                        way,
+                        confirmedAmount(runId, decision, way, task).orElse(""),
+                        person));
+    }
+
+    /**
+     * @param since when the process instance that asked began
+     * @param typed false for an answer of an earlier release, whose force affected all that was left
+     */
+    private record AnsweredTask(String instance, String task, Instant since, Instant at, boolean typed) {}
+
+    /** Returns how much a force covered, or how much the last sample before the confirmation had left. */
+    private Optional<String> confirmedAmount(String runId, Decision decision, Treatment way, AnsweredTask answer) {
+        if (decision.confirmation().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isBySet =
+                way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
+        return jdbc.sql(
+                        """
+                        select remaining, unit from sample
+                        where root_id = ? and taken_at between ? and ?
+                        order by no desc fetch first 1 rows only""")
+                .params(runId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
+                .query((row, index) ->
+                        DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
+                .optional();
+    }
+
+    public long decisionCount(String runId) {
+        return count("select count(*) from decision where root_id = ?", runId);
+    }
+
+    public long noteCount(String runId) {
+        return count("select count(*) from note where root_id = ?", runId);
+    }
+
+    private long count(String sql, String runId) {
+        return jdbc.sql(sql).param(runId).query(Long.class).single();
+    }
+
+    /** Returns the sequence flows in the order in which the run took them. */
+    public List<TakenFlow> path(String runId) {
+        return jdbc.sql("select instance_id, flow, taken_at from path where root_id = ? order by no")
+                .param(runId)
+                .query((row, index) -> new TakenFlow(
+                        row.getString("instance_id"),
+                        row.getString("flow"),
+                        row.getTimestamp("taken_at").toInstant()))
+                .list();
+    }
+
+    /** Returns the data that a task showed when a person answered it; empty if the run has no such decision. */
+    public Optional<JsonNode> formValues(String runId, long number) {
+        return jdbc.sql("select shown from decision where root_id = ? and no = ?")
+                .params(runId, number)
+                .query(String.class)
+                .optional()
+                .map(Evidence::jsonOrText)
+                .map(ShownTables::asInForm);
+    }
+
+    /** Returns the latest notes, the newest first. */
+    public List<ListedNote> notes(String runId, int atMost) {
+        return jdbc.sql(
+                        """
+                        select noted_at, text from note
+                        where root_id = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .param(runId)
+                .query((row, index) ->
+                        new ListedNote(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
+                .list();
+    }
+
+    public List<ListedReport> reports(String runId) {
+        return reports.of(runId).stream()
+                .map(report -> new ListedReport(report.number(), report.at(), report.title()))
+                .toList();
+    }
+}

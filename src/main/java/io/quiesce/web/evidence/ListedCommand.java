@@ -1,0 +1,42 @@
+package io.quiesce.web.evidence;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One command line on one node.
+ *
+ * @param stepName the step's label in the diagram
+ * @param change whether it may have changed something; false for a read-only command and a query to a BMC
+ * @param sentence the first comment line of its script; null if it ran none
+ * @param input its standard input, or its script with the files that it uses; null if it has neither
+ * @param millis how long it took; null while it is not over
+ * @param outcome how it ended; null while it is not known
+ * @param exit the exit code, if it answered with one
+ */
+public record ListedCommand(
+        long no,
+        String step,
+        String stepName,
+        String node,
+        String kind,
+        boolean change,
+        String line,
+        @Nullable String sentence,
+        @Nullable InputDigest input,
+        String person,
+        Instant sent,
+        @Nullable Instant ended,
+        @Nullable Long millis,
+        @Nullable String outcome,
+        @Nullable Integer exit,
+        String detail,
+        @Nullable ListedOutput out,
+        @Nullable ListedOutput err) {
+
+    ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
+        return new ListedCommand(
+                no, step, stepName, node, kind, change, line, sentence, input, person, sent, ended, millis, outcome,
+                exit, detail, out, err);
+    }
+}

@@ -1,0 +1,33 @@
+package io.quiesce.web.export;
+
+import io.quiesce.record.seal.RecordsToSeal;
+import io.quiesce.web.history.RunList;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Gives the seal the same JSON that a person downloads. */
+@Component
+final class EndedRecords implements RecordsToSeal {
+
+    private final RunList runs;
+    private final RunExportReader reader;
+    private final RunExportWriter writer;
+
+    EndedRecords(RunList runs, RunExportReader reader, RunExportWriter writer) {
+        this.runs = runs;
+        this.reader = reader;
+        this.writer = writer;
+    }
+
+    @Override
+    public List<String> pending(int atMost) {
+        return runs.unsealed(atMost);
+    }
+
+    @Override
+    public void write(String runId, Writer out) throws IOException {
+        writer.writeJson(reader.read(runId).orElseThrow(() -> runs.unknown(runId)), out);
+    }
+}

@@ -1,0 +1,155 @@
+package io.quiesce.web.export;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.web.evidence.Evidence;
+import io.quiesce.web.evidence.ListedCommand;
+import io.quiesce.web.evidence.ListedDecision;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.live.LiveRun;
+import io.quiesce.web.live.RunReader;
+import io.quiesce.web.visitor.Visitor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.RepositoryService;
+import org.springframework.stereotype.Component;
+
+/** Collects the complete record of a run. Thread-safe. */
+@Component
+public final class RunExportReader {
+
+    private static final int ALL = Integer.MAX_VALUE;
+
+    /** Commands read per batch. Each may have a megabyte of both standard output and standard error. */
+    private static final int AT_ONCE = 10;
+
+    private final RunReader reader;
+    private final RunList runs;
+    private final Evidence evidence;
+    private final ReportFiles reports;
+    private final Plans plans;
+    private final RepositoryService repository;
+    private final IdentityService identity;
+    private final Clock clock;
+
+    RunExportReader(
+            RunReader reader,
+            RunList runs,
+            Evidence evidence,
+            ReportFiles reports,
+            Plans plans,
+            RepositoryService repository,
+            IdentityService identity,
+            Clock clock) {
+        this.reader = reader;
+        this.runs = runs;
+        this.evidence = evidence;
+        this.reports = reports;
+        this.plans = plans;
+        this.repository = repository;
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    /** Returns empty if there is no such run. */
+    public Optional<RunExport> read(String runId) {
+        Instant made = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
+        return reader.readInFull(runId).map(run -> export(runId, run, made));
+    }
+
+    private RunExport export(String runId, LiveRun run, Instant made) {
+        Map<String, String> names = new HashMap<>();
+        run.grid().forEach(tally -> names.put(tally.step(), tally.stepName()));
+        List<String> definitions = run.instances().stream()
+                .map(instance -> instance.runbook().id())
+                .distinct()
+                .toList();
+        Map<Long, JsonNode> shown = formValues(runId, run.decisions());
+        Map<String, String> diagrams = diagrams(definitions);
+        return new RunExport(
+                made,
+                Visitor.of(identity).person(),
+                run,
+                plans.of(runId).map(RunExportReader::plan).orElse(null),
+                run.drains().stream()
+                        .map(name -> evidence.drain(runId, name, ALL))
+                        .toList(),
+                shown,
+                reports.of(runId),
+                evidence.path(runId),
+                diagrams,
+                Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(runId).stream())
+                        .toList(),
+                () -> allCommands(runId, step -> names.getOrDefault(step, step)),
+                () -> evidence.inputs(runId).iterator());
+    }
+
+    private Map<Long, JsonNode> formValues(String runId, List<ListedDecision> decisions) {
+        Map<Long, JsonNode> byNumber = new LinkedHashMap<>();
+        for (ListedDecision decision : decisions) {
+            evidence.formValues(runId, decision.no()).ifPresent(values -> byNumber.put(decision.no(), values));
+        }
+        return byNumber;
+    }
+
+    private static ExportedPlan plan(StoredPlan plan) {
+        return new ExportedPlan(
+                plan.hash(), plan.approvedBy(), Json.readTree("the plan of the run " + plan.runId(), plan.body()));
+    }
+
+    private Map<String, String> diagrams(List<String> definitions) {
+        Map<String, String> diagrams = new LinkedHashMap<>();
+        definitions.forEach(id -> diagram(id).ifPresent(diagram -> diagrams.put(id, diagram)));
+        return diagrams;
+    }
+
+    private static Stream<String> missingDiagrams(List<String> definitions, Map<String, String> diagrams) {
+        return definitions.stream()
+                .filter(definition -> !diagrams.containsKey(definition))
+                .map(
+                        "The diagram of %s was deleted with its deployment. Its name and version went with it."
+                                ::formatted);
+    }
+
+    /** The diagram of a definition, as it was deployed; empty if somebody has deleted the deployment since. */
+    public Optional<String> diagram(String definitionId) {
+        return Visitor.bypassingRights(identity, () -> {
+            var definition = repository.createProcessDefinitionQuery().processDefinitionId(definitionId);
+            if (definition.count() == 0) {
+                return Optional.empty();
+            }
+            try (InputStream model = repository.getProcessModel(definitionId)) {
+                return Optional.of(new String(model.readAllBytes(), StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException("the diagram " + definitionId + " cannot be read", e);
+            }
+        });
+    }
+
+    /** Reads each batch only when the iteration reaches it. */
+    private Iterator<ListedCommand> allCommands(String runId, UnaryOperator<String> names) {
+        List<ListedCommand> first = evidence.commandsInFull(runId, -1, AT_ONCE, names);
+        UnaryOperator<List<ListedCommand>> following = batch -> batch.size() < AT_ONCE
+                ? List.of()
+                : evidence.commandsInFull(runId, batch.get(AT_ONCE - 1).no(), AT_ONCE, names);
+        return Stream.iterate(first, batch -> !batch.isEmpty(), following)
+                .flatMap(List::stream)
+                .iterator();
+    }
+}

@@ -1,0 +1,3 @@
+package io.quiesce.web.history;
+
+record FlowCount(String id, long times) {}

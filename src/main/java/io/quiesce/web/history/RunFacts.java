@@ -1,0 +1,68 @@
+package io.quiesce.web.history;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.Readiness.Answer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key facts of a run.
+ *
+ * @param node the node that the run is about; empty if it is about the whole cluster
+ * @param outcome the id of the end event that the run reached, or null
+ * @param ending the end event's name or the reason for deletion, followed by the debts; null while running
+ * @param owed the debts that remained when the run ended
+ */
+public record RunFacts(
+        String id,
+        RunbookVersion runbook,
+        String cluster,
+        String node,
+        String person,
+        String reason,
+        Instant started,
+        @Nullable Instant ended,
+        @Nullable String outcome,
+        @Nullable String ending,
+        List<Debt> owed,
+        RunState state) {
+
+    @JsonIgnore
+    public boolean isActive() {
+        return state == RunState.running;
+    }
+
+    /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
+    public Tone tone(Optional<RunbookEnd> end) {
+        if (state == RunState.planned) {
+            return planTone();
+        }
+        if (state == RunState.deleted || outcome == null) {
+            return Tone.bad;
+        }
+        Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);
+        return tone == Tone.good && !owed.isEmpty() ? Tone.remarks : tone;
+    }
+
+    private Tone planTone() {
+        if (Answer.READY.outcome().equals(outcome)) {
+            return Tone.good;
+        }
+        return Answer.WARNINGS.outcome().equals(outcome) ? Tone.remarks : Tone.bad;
+    }
+
+    /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */
+    public String place() {
+        return node.isEmpty() ? cluster : cluster + "/" + node;
+    }
+
+    /** How long it took, such as {@code 3 min 5 s}; empty while it is running. */
+    public String took() {
+        return ended == null ? "" : Durations.exactText(Duration.between(started, ended));
+    }
+}

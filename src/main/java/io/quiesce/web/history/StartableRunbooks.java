@@ -1,0 +1,131 @@
+package io.quiesce.web.history;
+
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.web.visitor.Visitor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.springframework.stereotype.Component;
+
+/** Reads the runbooks that people can start, and their ends, from the deployed diagrams. Thread-safe. */
+@Component
+public final class StartableRunbooks {
+
+    private final RepositoryService repository;
+    private final IdentityService identity;
+
+    /** Caches runbooks by definition id. A definition never changes. */
+    private final Map<String, StartableRunbook> byDefinition = new ConcurrentHashMap<>();
+
+    StartableRunbooks(RepositoryService repository, IdentityService identity) {
+        this.repository = repository;
+        this.identity = identity;
+    }
+
+    /** Returns the runbooks that can be started in Tasklist, sorted by name. */
+    public List<StartableRunbook> runbooks() {
+        return Visitor.bypassingRights(identity, () -> definitions().stream()
+                .map(definition -> byDefinition.computeIfAbsent(definition.getId(), any -> runbook(definition)))
+                .sorted(Comparator.comparing(StartableRunbook::name))
+                .toList());
+    }
+
+    private List<ProcessDefinition> definitions() {
+        return repository
+                .createProcessDefinitionQuery()
+                .withoutTenantId()
+                .latestVersion()
+                .startableInTasklist()
+                .list();
+    }
+
+    public RunbookEnds ends() {
+        return new RunbookEnds(runbooks());
+    }
+
+    /** Returns the event sub-processes that contain this end event. The engine records them as the run's end. */
+    public Set<String> interruptions(String end) {
+        return runbooks().stream()
+                .flatMap(runbook -> runbook.ends().stream())
+                .filter(each -> each.id().equals(end))
+                .flatMap(each -> each.interruption().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private StartableRunbook runbook(ProcessDefinition definition) {
+        BpmnModelInstance model = model(definition);
+        List<RunbookEnd> ends = new ArrayList<>();
+        for (EndEvent end : model.getModelElementsByType(EndEvent.class)) {
+            if (end.getParentElement() instanceof Process) {
+                ends.add(end(end, Optional.empty()));
+            } else if (end.getParentElement() instanceof SubProcess event
+                    && event.triggeredByEvent()
+                    && event.getParentElement() instanceof Process) {
+                ends.add(end(end, Optional.of(event.getId())));
+            }
+        }
+        String key = definition.getKey();
+        Optional<Process> process = model.getModelElementsByType(Process.class).stream()
+                .filter(each -> each.getId().equals(key))
+                .findFirst();
+        Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.filled(found, "needsNode"));
+        String name = Objects.requireNonNullElse(definition.getName(), key);
+        RunbookAction action = new RunbookAction(
+                process.flatMap(found -> ExtensionProperty.filled(found, "action")),
+                process.flatMap(found -> ExtensionProperty.filled(found, "nodeAction")));
+        return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")), action);
+    }
+
+    private static RunbookEnd end(EndEvent end, Optional<String> interruption) {
+        return new RunbookEnd(
+                end.getId(),
+                Objects.requireNonNullElse(end.getName(), end.getId()),
+                interruption,
+                ExtensionProperty.filled(end, "result").flatMap(StartableRunbooks::tone),
+                ExtensionProperty.filled(end, "next"),
+                ExtensionProperty.filled(end, "nextName"));
+    }
+
+    private static Optional<Tone> tone(String word) {
+        return Stream.of(Tone.good, Tone.remarks, Tone.bad)
+                .filter(tone -> tone.name().equals(word))
+                .findFirst();
+    }
+
+    /** Returns the first sentence of the process documentation. */
+    private static String purpose(Optional<Process> process) {
+        return process.stream()
+                .flatMap(found -> found.getDocumentations().stream())
+                .map(documentation -> documentation.getTextContent().strip().split("(?<=\\.)\\s", 2)[0])
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Avoids the engine's parser, which would load any schema that an old diagram refers to. */
+    private BpmnModelInstance model(ProcessDefinition definition) {
+        try (InputStream diagram = repository.getProcessModel(definition.getId())) {
+            return DiagramText.read(FileText.of(diagram.readAllBytes()).text());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the diagram " + definition.getId() + " cannot be read", e);
+        }
+    }
+}

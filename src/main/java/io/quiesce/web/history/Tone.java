@@ -1,0 +1,27 @@
+package io.quiesce.web.history;
+
+/** The status of a run or a cluster. It selects the icon, the colour and the label on the pages. */
+public enum Tone {
+    waits("Waits for a person"),
+    work("At work"),
+    good("Done"),
+    remarks("Done, with remarks"),
+    bad("Not done"),
+    /** Neutral: not known to be good or bad. */
+    over("Ended");
+
+    private final String label;
+
+    Tone(String word) {
+        this.label = word;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Whether the run reached its goal, with or without remarks. */
+    public boolean isDone() {
+        return this == good || this == remarks;
+    }
+}

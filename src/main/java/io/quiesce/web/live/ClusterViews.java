@@ -1,0 +1,113 @@
+package io.quiesce.web.live;
+
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.web.control.RemainingNodes;
+import io.quiesce.web.control.RepeatedRun;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookEnds;
+import io.quiesce.web.search.LastRuns;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads what is known about the cluster of a run. Thread-safe. */
+@Component
+final class ClusterViews {
+
+    private final Inventory inventory;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final Leases leases;
+    private final StartButtons buttons;
+    private final LastRuns lastRuns;
+    private final RepeatedRun again;
+    private final RemainingNodes remaining;
+    private final ShownChanges changes;
+
+    ClusterViews(
+            Inventory inventory,
+            ClusterStatus status,
+            Cautions cautions,
+            Leases leases,
+            StartButtons buttons,
+            LastRuns lastRuns,
+            RepeatedRun again,
+            RemainingNodes remaining,
+            ShownChanges changes) {
+        this.inventory = inventory;
+        this.status = status;
+        this.cautions = cautions;
+        this.leases = leases;
+        this.buttons = buttons;
+        this.lastRuns = lastRuns;
+        this.again = again;
+        this.remaining = remaining;
+        this.changes = changes;
+    }
+
+    /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
+    ClusterView atPlan(RunFacts run, PlanAnswer plan) {
+        Optional<ShownState> state = status.latest(run.cluster()).map(ShownState::of);
+        boolean isOutdated = !run.isActive() && again.hasSuccessor(run);
+        return isOutdated
+                ? ClusterView.NONE
+                : new ClusterView(
+                        state.orElse(null),
+                        false,
+                        null,
+                        false,
+                        null,
+                        plan.remedyOfBlock().orElse(null),
+                        List.of(),
+                        List.of(),
+                        List.of());
+    }
+
+    /** For the saved record, which tells how the run left the cluster, whenever it is saved. */
+    ClusterView forRecord(RunFacts run) {
+        ShownState state = status.after(run.id()).map(ShownState::of).orElse(null);
+        return new ClusterView(
+                state, state != null, null, false, null, null, List.of(), cautions.of(run.id()), List.of());
+    }
+
+    /** For a run that waits for an answer. Whoever decides needs to know what is in effect. */
+    ClusterView atQuestion(RunFacts run, RunbookEnds ends) {
+        return ClusterView.of(changes.of(run, true, ends));
+    }
+
+    /** @param cleaning whether the run's clean-up still holds the lock; the state is taken after it */
+    ClusterView afterEnd(RunFacts run, Instant ended, RunbookEnds ends, boolean cleaning) {
+        if (inventory.clusterOrSite(run.cluster()).isEmpty()) {
+            return forRecord(run);
+        }
+        boolean checking = status.isBeingChecked(run.cluster()) || (cleaning && status.isAwaitedAfter(run.id()));
+        var states = new Aftermath.States(status.latest(run.cluster()), status.after(run.id()), checking);
+        var offers = new Aftermath.Offers(
+                remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()).map(button -> button.after(run.id())),
+                buttons.next(run, ends).filter(any -> lastRuns.determinesState(run)),
+                again.button(run),
+                remaining.button(run),
+                again.isRejected(run));
+        Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
+        boolean isLast = again.isLast(run);
+        return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
+                .view(cautionsOf(run, isLast), changes.of(run, isLast, ends));
+    }
+
+    /** The last run of a cluster also repeats the open warnings of earlier runs. */
+    private List<Caution> cautionsOf(RunFacts run, boolean isLast) {
+        List<Caution> open = isLast ? cautions.open() : List.of();
+        return Stream.concat(cautions.of(run.id()).stream(), open.stream())
+                .filter(caution -> caution.cluster().equals(run.cluster()))
+                .distinct()
+                .toList();
+    }
+}

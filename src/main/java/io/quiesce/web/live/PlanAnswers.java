@@ -1,0 +1,120 @@
+package io.quiesce.web.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedPower;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.run.lease.PlannedActs;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.runbooks.questions.PlanAtApproval;
+import io.quiesce.web.control.RepeatedRun;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.OpenTask;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.StartableRunbook;
+import io.quiesce.web.live.PlanAnswer.OfferedRemedy;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Makes the answer that stands above a plan. Thread-safe. */
+@Component
+final class PlanAnswers {
+
+    private final Plans plans;
+    private final PlanViews views;
+    private final PlannedActs acts;
+    private final StartButtons buttons;
+    private final PlanAtApproval approvals;
+    private final RepeatedRun again;
+
+    PlanAnswers(
+            Plans plans,
+            PlanViews views,
+            PlannedActs acts,
+            StartButtons buttons,
+            PlanAtApproval approvals,
+            RepeatedRun again) {
+        this.plans = plans;
+        this.views = views;
+        this.acts = acts;
+        this.buttons = buttons;
+        this.approvals = approvals;
+        this.again = again;
+    }
+
+    /** Whether one of these tasks is the approval of a plan. */
+    boolean isAskedIn(List<OpenTask> tasks) {
+        return tasks.stream().anyMatch(task -> approvals.of(task.id()).isPresent());
+    }
+
+    /** Returns empty if the run has no plan, or if its plan is approved. */
+    Optional<PlanAnswer> of(RunFacts run, List<NodeSeen> nodes, List<StartableRunbook> runbooks) {
+        return plans.of(run.id()).filter(plan -> plan.approvedBy() == null).flatMap(plan -> views.of(run.id())
+                .map(StoredView::whole)
+                .map(view -> answer(run, plan, view, nodes, runbooks)));
+    }
+
+    private PlanAnswer answer(
+            RunFacts run, StoredPlan plan, JsonNode view, List<NodeSeen> nodes, List<StartableRunbook> runbooks) {
+        boolean blocked = view.path("findings").valueStream().anyMatch(PlanAnswers::blocks);
+        List<OfferedRemedy> remedies = view.path("checks")
+                .valueStream()
+                .filter(check -> check.has("remedy") && check.has("severity"))
+                .flatMap(check -> remedy(run, check, runbooks).stream())
+                .toList();
+        Optional<String> action = runbooks.stream()
+                .filter(runbook -> runbook.key().equals(run.runbook().key()))
+                .flatMap(runbook -> runbook.action().label(run.cluster(), run.node()).stream())
+                .findFirst();
+        String title = run.runbook().name() + " on " + run.place();
+        String headline = blocked
+                ? PlanAnswer.blockedHeadline(
+                        action, title, nodeOff(remedies, nodes).orElse(null))
+                : action.orElse(title);
+        List<PlannedAct> all = acts.actsOf(plan);
+        return new PlanAnswer(
+                blocked,
+                headline,
+                plan.madeAt(),
+                nodesOf(all, PlannedPower.OFF),
+                nodesOf(all, PlannedPower.ON),
+                remedies,
+                again.button(run).orElse(null));
+    }
+
+    private Optional<OfferedRemedy> remedy(RunFacts run, JsonNode check, List<StartableRunbook> runbooks) {
+        Remedy remedy = new Remedy(
+                check.at("/remedy/runbook").asText(), check.at("/remedy/node").textValue());
+        return buttons.of(run.cluster(), remedy, runbooks)
+                .map(button -> new OfferedRemedy(
+                        check.path("name").asText(),
+                        check.path("subject").asText(),
+                        blocks(check),
+                        button.after(run.id())));
+    }
+
+    private static boolean blocks(JsonNode finding) {
+        return finding.path("severity").asText().equals("blocks");
+    }
+
+    private static Optional<String> nodeOff(List<OfferedRemedy> remedies, List<NodeSeen> nodes) {
+        return remedies.stream().filter(OfferedRemedy::blocks).findFirst().flatMap(remedy -> nodes.stream()
+                .filter(node -> node.presence() == NodePresence.DOWN)
+                .map(NodeSeen::name)
+                .filter(remedy.button().node()::equals)
+                .findFirst());
+    }
+
+    private static List<String> nodesOf(List<PlannedAct> acts, PlannedPower power) {
+        return acts.stream()
+                .filter(act -> act.power() == power)
+                .map(PlannedAct::where)
+                .distinct()
+                .toList();
+    }
+}

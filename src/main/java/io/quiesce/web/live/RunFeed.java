@@ -1,0 +1,231 @@
+package io.quiesce.web.live;
+
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.DatabaseTrouble;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
+
+/**
+ * Sends each change of a run to its onlookers as a server-sent event. The event is {@code run} with a {@link LiveRun},
+ * or {@code trouble} with a sentence while the run cannot be read.
+ *
+ * <p>One poll per second serves all onlookers of a run; a run without onlookers is not polled. An onlooker with a slow
+ * connection gets only the latest event and does not delay the others. Thread-safe.
+ */
+@Component
+public final class RunFeed implements SmartLifecycle {
+
+    /** How many commands an event carries. Clients request older ones separately. */
+    public static final int COMMANDS = 20;
+
+    private static final Duration EVERY = Duration.ofSeconds(1);
+
+    /** The keep-alive interval, in polls. A proxy would close a connection that stays silent for long. */
+    private static final int LOOKS_BETWEEN_SIGNS_OF_LIFE = 15;
+
+    /** The lifetime of a stream. The browser then reconnects by itself and is authenticated again. */
+    private static final Duration MAX_DURATION = Duration.ofMinutes(5);
+
+    private static final Logger log = LoggerFactory.getLogger(RunFeed.class);
+
+    private final RunReader reader;
+    private final Map<String, Watched> watched = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService poller =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("run-feed-look"));
+    private final Executor senders = Executors.newCachedThreadPool(DaemonThreads.named("run-feed-send"));
+    private final AtomicLong looks = new AtomicLong();
+    private volatile boolean open;
+
+    RunFeed(RunReader reader) {
+        this.reader = reader;
+    }
+
+    /** A run's onlookers and the JSON last sent to them. Setting {@code lastSent} to null forces a resend. */
+    private static final class Watched {
+
+        final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
+        volatile @Nullable String lastSent;
+    }
+
+    /** Opens an event stream for a run; empty if there is no such run. */
+    public Optional<SseEmitter> follow(String runId) {
+        return reader.read(runId, COMMANDS, null).map(live -> {
+            SseEmitter emitter = new SseEmitter(MAX_DURATION.toMillis());
+            Onlooker onlooker = new Onlooker(runId, emitter);
+            onlooker.tell(event("run", Json.write(live)));
+            if (open && live.mayChange()) {
+                join(onlooker);
+            } else {
+                onlooker.end();
+            }
+            return emitter;
+        });
+    }
+
+    private void join(Onlooker onlooker) {
+        watched.compute(onlooker.runId, (id, known) -> {
+            Watched run = known == null ? new Watched() : known;
+            run.onlookers.add(onlooker);
+            // force a resend: the run may have changed since this onlooker's first event
+            run.lastSent = null;
+            return run;
+        });
+        onlooker.emitter.onCompletion(() -> leave(onlooker));
+        onlooker.emitter.onTimeout(onlooker.emitter::complete);
+        onlooker.emitter.onError(broken -> leave(onlooker));
+        // stop() may have missed an onlooker that joined at the same moment
+        if (!open) {
+            onlooker.end();
+        }
+    }
+
+    private void leave(Onlooker onlooker) {
+        onlooker.gone.set(true);
+        watched.computeIfPresent(onlooker.runId, (id, run) -> {
+            run.onlookers.remove(onlooker);
+            return run.onlookers.isEmpty() ? null : run;
+        });
+    }
+
+    private void pollAll() {
+        boolean silentForLong = looks.incrementAndGet() % LOOKS_BETWEEN_SIGNS_OF_LIFE == 0;
+        watched.forEach((runId, run) -> {
+            try {
+                poll(runId, run);
+            } catch (Throwable failure) {
+                // catch errors too: anything thrown from here would end the polling of all runs
+                run.lastSent = null;
+                if (DatabaseTrouble.of(failure).isEmpty()) {
+                    log.warn("the run {} cannot be read for its onlookers", runId, failure);
+                }
+                String sentence = "the database cannot be read just now";
+                run.onlookers.forEach(onlooker -> onlooker.tell(event("trouble", sentence)));
+            }
+            if (silentForLong) {
+                run.onlookers.forEach(
+                        onlooker -> onlooker.tellIfIdle(SseEmitter.event().comment("on")));
+            }
+        });
+    }
+
+    private void poll(String runId, Watched run) {
+        LiveRun live = reader.read(runId, COMMANDS, null).orElse(null);
+        String text = live == null ? null : Json.write(live);
+        if (text != null && !text.equals(run.lastSent)) {
+            run.lastSent = text;
+            run.onlookers.forEach(onlooker -> onlooker.tell(event("run", text)));
+        }
+        if (live == null || !live.mayChange()) {
+            run.onlookers.forEach(Onlooker::end);
+        }
+    }
+
+    private static SseEventBuilder event(String name, String text) {
+        return SseEmitter.event().name(name).data(text);
+    }
+
+    @Override
+    public void start() {
+        open = true;
+        poller.scheduleWithFixedDelay(this::pollAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Stops the feed before the web server, which waits for all open requests. */
+    @Override
+    public int getPhase() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void stop() {
+        open = false;
+        poller.shutdown();
+        watched.values().forEach(run -> run.onlookers.forEach(Onlooker::end));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return open;
+    }
+
+    /** One client of the feed. While an event is being sent, each new event replaces the pending one. */
+    private final class Onlooker {
+
+        private final String runId;
+        private final SseEmitter emitter;
+        private final AtomicReference<@Nullable SseEventBuilder> next = new AtomicReference<>();
+        private final AtomicBoolean sending = new AtomicBoolean();
+        private final AtomicBoolean ending = new AtomicBoolean();
+        private final AtomicBoolean gone = new AtomicBoolean();
+
+        Onlooker(String runId, SseEmitter emitter) {
+            this.runId = runId;
+            this.emitter = emitter;
+        }
+
+        void tell(SseEventBuilder event) {
+            next.set(event);
+            send();
+        }
+
+        void tellIfIdle(SseEventBuilder event) {
+            if (next.compareAndSet(null, event)) {
+                send();
+            }
+        }
+
+        /** Closes the stream after sending the pending event. */
+        void end() {
+            ending.set(true);
+            send();
+        }
+
+        private void send() {
+            if (sending.compareAndSet(false, true)) {
+                senders.execute(this::sendAll);
+            }
+        }
+
+        private void sendAll() {
+            try {
+                // read first: the loop then sees every event that was told before the end
+                boolean ends = ending.get();
+                for (SseEventBuilder event = next.getAndSet(null);
+                        event != null && !gone.get();
+                        event = next.getAndSet(null)) {
+                    emitter.send(event);
+                }
+                if (ends) {
+                    emitter.complete();
+                    leave(this);
+                }
+            } catch (IOException | IllegalStateException broken) {
+                leave(this);
+            } finally {
+                sending.set(false);
+            }
+            if (!gone.get() && (next.get() != null || ending.get())) {
+                send();
+            }
+        }
+    }
+}

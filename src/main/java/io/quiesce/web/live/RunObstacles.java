@@ -1,0 +1,39 @@
+package io.quiesce.web.live;
+
+import io.quiesce.run.execution.Work;
+import io.quiesce.web.control.KeptCluster;
+import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RunAbort;
+import io.quiesce.web.history.RunFacts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds what stands in the way of a run. Each method returns null if nothing does. Thread-safe. */
+@Component
+final class RunObstacles {
+
+    private final RunAbort aborts;
+    private final Work work;
+    private final KeptCluster kept;
+
+    RunObstacles(RunAbort aborts, Work work, KeptCluster kept) {
+        this.aborts = aborts;
+        this.work = work;
+        this.kept = kept;
+    }
+
+    @Nullable
+    String toAbort(RunFacts run) {
+        return run.isActive() ? aborts.obstacle(run.id()).orElse(null) : null;
+    }
+
+    @Nullable
+    String toProgress(RunFacts run) {
+        return run.isActive() ? work.trouble().orElse(null) : null;
+    }
+
+    @Nullable
+    KeptReason toFreeCluster(RunFacts run) {
+        return kept.reason(run.id(), run.isActive()).orElse(null);
+    }
+}

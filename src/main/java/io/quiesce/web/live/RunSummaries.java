@@ -1,0 +1,95 @@
+package io.quiesce.web.live;
+
+import io.quiesce.run.execution.Work;
+import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.history.ActivityQueries;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.history.RunState;
+import io.quiesce.web.history.RunbookEnd;
+import io.quiesce.web.history.RunbookEnds;
+import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.history.Tone;
+import io.quiesce.web.turns.SeriesView;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Makes the top of a run's page: the summary, the state of the cluster, and the answer of a plan. Thread-safe. */
+@Component
+final class RunSummaries {
+
+    private final RunList runs;
+    private final ClusterViews clusters;
+    private final PlanAnswers plans;
+    private final StartableRunbooks startable;
+    private final Work work;
+    private final Clock clock;
+    private final ActivityQueries activities;
+
+    RunSummaries(
+            RunList runs,
+            ClusterViews clusters,
+            PlanAnswers plans,
+            StartableRunbooks startable,
+            Work work,
+            Clock clock,
+            ActivityQueries activities) {
+        this.runs = runs;
+        this.clusters = clusters;
+        this.plans = plans;
+        this.startable = startable;
+        this.work = work;
+        this.clock = clock;
+        this.activities = activities;
+    }
+
+    /** @param plan null unless the run waits for its approval or was plan-only */
+    record Top(RunSummary summary, ClusterView cluster, @Nullable PlanAnswer plan) {}
+
+    /** @param forRecord whether to tell how the run left the cluster, instead of how the cluster is now */
+    Top of(RunProgress progress, List<NodeSeen> nodes, @Nullable KeptReason kept, boolean forRecord) {
+        RunFacts run = progress.run();
+        RunbookEnds ends = startable.ends();
+        RunSummary summary = RunSummary.of(
+                run, progress.tasks(), progress.hasIncident(), progress.latestDrain(), progress.spans(), ends, now());
+        boolean planOnly = run.state() == RunState.planned;
+        if (planOnly || plans.isAskedIn(progress.tasks())) {
+            Optional<PlanAnswer> plan = plans.of(run, nodes, ends.runbooks())
+                    .map(answer -> progress.partOf() == null ? answer : answer.withoutButtons());
+            if (plan.isPresent()) {
+                ClusterView cluster = forRecord ? ClusterView.NONE : clusters.atPlan(run, plan.get());
+                return new Top(summary.about(plan.get(), planOnly, cluster.button()), cluster, plan.get());
+            }
+        }
+        Instant ended = run.ended();
+        if (ended == null) {
+            SeriesView series = progress.series();
+            RunSummary shown = series != null && summary.tone() == Tone.work
+                    ? SeriesSummary.of(summary, run.cluster(), series, activities.isAborting(run.id()), now())
+                    : summary;
+            ClusterView cluster =
+                    shown.tone() == Tone.waits && !forRecord ? clusters.atQuestion(run, ends) : ClusterView.NONE;
+            return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, cluster, null);
+        }
+        ClusterView cluster =
+                forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);
+        boolean leavesWork = ends.of(run).flatMap(RunbookEnd::next).isPresent();
+        boolean leavesNodes = progress.series() != null
+                && summary.tone() == Tone.remarks
+                && run.owed().isEmpty();
+        RunSummary ofEnd = leavesNodes
+                ? new RunSummary(summary.tone(), summary.sentence(), "Read below which nodes are left.")
+                : summary;
+        return new Top(ofEnd.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
+    }
+
+    /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
+    Instant now() {
+        long seconds = clock.instant().getEpochSecond();
+        return Instant.ofEpochSecond(seconds - seconds % 10);
+    }
+}

@@ -1,0 +1,187 @@
+package io.quiesce.web.live;
+
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.Debt;
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.evidence.DrainChart;
+import io.quiesce.web.evidence.SpanKind;
+import io.quiesce.web.evidence.TimelineSpan;
+import io.quiesce.web.history.NextRunbook;
+import io.quiesce.web.history.OpenTask;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookEnds;
+import io.quiesce.web.history.Tone;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The summary at the top of a run's page: the status, the current or last activity, and the advice. Pure.
+ *
+ * @param word the label of the status icon
+ * @param sentence where the run is, or how it ended
+ * @param headline the state of the cluster if this run left it so, or what its plan asks; otherwise the sentence
+ * @param todo may be empty if a button or a caution says it all
+ * @param next the runbook to offer next; null if there is none
+ */
+public record RunSummary(
+        Tone tone, String word, String sentence, String headline, String todo, @Nullable NextRunbook next) {
+
+    private static final String BROKEN = "%s: a step broke, and the run does not go on by itself.";
+    private static final String TRY_AGAIN = "Read below what broke. Fix the cause, then choose Try again.";
+    static final String ANSWER = "Answer below. The run stands still until somebody does.";
+    private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
+
+    private static final String STILL_IN_EFFECT = "Read below what is still in effect.";
+    private static final int MAX_NAMED = 5;
+
+    /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
+    private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
+
+    RunSummary(Tone tone, String sentence, String todo) {
+        this(tone, tone.label(), sentence, sentence, todo, null);
+    }
+
+    /**
+     * Summarizes a run at one moment.
+     *
+     * @param broken whether the run has an incident
+     * @param drain the latest drain; null before the first
+     */
+    static RunSummary of(
+            RunFacts run,
+            List<OpenTask> tasks,
+            boolean broken,
+            @Nullable DrainChart drain,
+            List<TimelineSpan> spans,
+            RunbookEnds ends,
+            Instant now) {
+        if (!run.isActive()) {
+            return ofEnded(run, ends);
+        }
+        if (broken) {
+            return new RunSummary(Tone.bad, BROKEN.formatted(run.place()), TRY_AGAIN);
+        }
+        String activity =
+                tasks.isEmpty() ? currentActivity(run, spans) : tasks.get(0).name() + " waits for an answer";
+        String sentence = "%s: %s.%s".formatted(run.place(), activity, drainProgress(drain, spans, now));
+        return tasks.isEmpty()
+                ? new RunSummary(Tone.work, sentence, LET_IT_WORK)
+                : new RunSummary(Tone.waits, sentence, ANSWER);
+    }
+
+    /**
+     * Puts the state of the cluster first, for a run that has ended.
+     *
+     * @param reason why the run ended without its work done, if a step said so
+     * @param leavesWork whether the run's end names a runbook to follow, as that of a shutdown does
+     */
+    RunSummary after(RunFacts run, ClusterView cluster, Optional<String> reason, boolean leavesWork) {
+        ShownState state = cluster.leads() ? cluster.state() : null;
+        boolean isUnexpected = state != null && !state.problems().isEmpty() && !leavesWork;
+        Tone shown = tone == Tone.good && isUnexpected ? Tone.remarks : tone;
+        return new RunSummary(
+                shown,
+                shown.label(),
+                sentence,
+                state == null ? sentence : state.headline(),
+                reason.orElseGet(() -> advice(run, cluster, state)),
+                nextOf(cluster.button()));
+    }
+
+    private String advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
+        if (cluster.heldBy() != null) {
+            return "Another run is working on %s.".formatted(run.cluster());
+        }
+        if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
+            return "";
+        }
+        if (tone == Tone.remarks) {
+            return todo;
+        }
+        if (cluster.button() != null) {
+            return tone == Tone.good ? "When your work is done:" : "";
+        }
+        if (!cluster.openChanges().isEmpty()) {
+            return STILL_IN_EFFECT;
+        }
+        if (cluster.checking() && cluster.state() == null) {
+            return "Wait until the state is checked.";
+        }
+        if (state != null) {
+            return state.problems().isEmpty() ? "Nothing." : STILL_IN_EFFECT;
+        }
+        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
+    }
+
+    /** Puts the answer of a plan first, for a run that waits for its approval or that was plan-only. */
+    RunSummary about(PlanAnswer plan, boolean planOnly, @Nullable StartButton remedy) {
+        if (plan.blocked()) {
+            String advice = remedy == null ? "Fix what blocks the plan, then check again." : "";
+            return new RunSummary(Tone.bad, "Blocked", sentence, plan.headline(), advice, nextOf(remedy));
+        }
+        if (!planOnly) {
+            return new RunSummary(tone, word, sentence, plan.headline() + "?", todo, null);
+        }
+        boolean isReady = tone == Tone.good;
+        String verdict = isReady ? ": the plan could be approved." : ": the plan has warnings.";
+        String advice = isReady ? "Nothing." : "Read the warnings. An approver would have to accept them.";
+        return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
+    }
+
+    private static @Nullable NextRunbook nextOf(@Nullable StartButton button) {
+        return button == null ? null : new NextRunbook(button.runbook(), button.label(), button.purpose());
+    }
+
+    /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
+    RunSummary waitingForTurn() {
+        String turn = " A step waits for its turn, because Quiesce already does as many as its settings allow.";
+        return tone == Tone.work ? new RunSummary(tone, sentence + turn, todo) : this;
+    }
+
+    private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
+        Tone tone = run.tone(ends.of(run));
+        String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
+        String todo =
+                switch (tone) {
+                    case remarks -> debtAdvice(run.owed());
+                    case bad -> "Read the decisions and notes below for the reason.";
+                    default -> "Nothing.";
+                };
+        return new RunSummary(tone, sentence, todo);
+    }
+
+    private static String debtAdvice(List<Debt> owed) {
+        String things = owed.stream()
+                .flatMap(debt -> debt.things().stream())
+                .distinct()
+                .limit(MAX_NAMED)
+                .collect(Collectors.joining("; "));
+        return things.isEmpty()
+                ? "Read the notes below for what is left to do."
+                : "Still to do by hand: %s.".formatted(things);
+    }
+
+    /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */
+    private static String currentActivity(RunFacts run, List<TimelineSpan> spans) {
+        List<TimelineSpan> active =
+                spans.stream().filter(span -> span.ended() == null).toList();
+        List<TimelineSpan> phases =
+                active.stream().filter(span -> span.kind() == SpanKind.phase).toList();
+        List<TimelineSpan> named = phases.isEmpty() ? active : phases;
+        return named.isEmpty()
+                ? run.runbook().name()
+                : named.get(named.size() - 1).name();
+    }
+
+    /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */
+    private static String drainProgress(@Nullable DrainChart drain, List<TimelineSpan> spans, Instant now) {
+        return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isAtWork(spans)
+                ? ""
+                : " %s.".formatted(drain.progressSentence(now));
+    }
+}

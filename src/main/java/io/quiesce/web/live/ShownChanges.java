@@ -1,0 +1,69 @@
+package io.quiesce.web.live;
+
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.history.RunbookEnd;
+import io.quiesce.web.history.RunbookEnds;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads the open changes that the page of a run lists, each with its repair. Thread-safe. */
+@Component
+final class ShownChanges {
+
+    private final OpenChanges changes;
+    private final ChildRuns children;
+    private final RunList runs;
+    private final StartButtons buttons;
+
+    ShownChanges(OpenChanges changes, ChildRuns children, RunList runs, StartButtons buttons) {
+        this.changes = changes;
+        this.children = children;
+        this.runs = runs;
+        this.buttons = buttons;
+    }
+
+    /** The last run of a cluster lists all its open changes. An earlier one lists its own and those of its children. */
+    List<ShownChange> of(RunFacts run, boolean isLast, RunbookEnds ends) {
+        List<OpenChanges.Entry> open = changes.entries(run.cluster());
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        Set<String> own = new HashSet<>(Set.of(run.id()));
+        children.ofParent(run.id()).forEach(child -> own.add(child.id()));
+        Map<String, RunFacts> makers = runs.factsById(open.stream().map(OpenChanges.Entry::runId));
+        return open.stream()
+                .filter(entry -> isLast || own.contains(entry.runId()))
+                .map(entry -> {
+                    OpenChange change = entry.change();
+                    StartButton repair = remedy(change, makers.get(entry.runId()), ends)
+                            .flatMap(remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()))
+                            .map(button -> button.after(run.id()))
+                            .orElse(null);
+                    return new ShownChange(
+                            change.node(), change.kind(), change.phrase(), entry.runId(), entry.since(), repair);
+                })
+                .toList();
+    }
+
+    private static Optional<Remedy> remedy(OpenChange change, @Nullable RunFacts maker, RunbookEnds ends) {
+        if (change.isRunningCommand()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)
+                .flatMap(ends::of)
+                .flatMap(RunbookEnd::next)
+                .map(next -> new Remedy(next, change.node().isEmpty() ? null : change.node())));
+    }
+}

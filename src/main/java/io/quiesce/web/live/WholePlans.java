@@ -1,0 +1,34 @@
+package io.quiesce.web.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.web.history.RunList;
+import org.springframework.stereotype.Component;
+
+/** Reads the latest plan of a run with no list cut, for its page and its JSON. Thread-safe. */
+@Component
+public final class WholePlans {
+
+    private final RunList runs;
+    private final PlanViews views;
+
+    WholePlans(RunList runs, PlanViews views) {
+        this.runs = runs;
+        this.views = views;
+    }
+
+    public boolean exists(String runId) {
+        return views.of(runId).isPresent();
+    }
+
+    /** @throws RequestRefused if there is no such run, or if it has no plan */
+    public JsonNode whole(String runId) {
+        if (runs.rootOf(runId).isEmpty()) {
+            throw runs.unknown(runId);
+        }
+        return views.of(runId)
+                .orElseThrow(() -> RequestRefused.unknown("plan of the run", runId))
+                .whole();
+    }
+}

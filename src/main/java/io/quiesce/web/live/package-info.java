@@ -1,0 +1,5 @@
+/** The current view of one run, and the event stream that keeps its page up to date. */
+@NullMarked
+package io.quiesce.web.live;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.quiesce.web.overview;
+
+import io.quiesce.run.lease.Lease;
+import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.Tone;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run's hold on a cluster.
+ *
+ * @param holder null if the run's history is gone
+ * @param asks whether the run waits for a person
+ * @param kept why the lease outlasts its run; null if it does not
+ */
+record ClusterUse(Lease lease, @Nullable RunFacts holder, boolean asks, @Nullable KeptReason kept) {
+
+    Tone tone() {
+        if (kept != null) {
+            return Tone.bad;
+        }
+        return asks ? Tone.waits : Tone.work;
+    }
+
+    String place() {
+        return holder == null ? lease.cluster() : holder.place();
+    }
+
+    String stateWithNode() {
+        return holder == null || holder.node().isEmpty() ? state() : holder.node() + ": " + state();
+    }
+
+    String state() {
+        if (kept != null) {
+            return kept.label();
+        }
+        String runbook = holder == null ? lease.runbook() : holder.runbook().name();
+        return "“%s” %s".formatted(runbook, asks ? "waits for an answer" : "is at work");
+    }
+}

@@ -1,0 +1,199 @@
+package io.quiesce.web.overview;
+
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.history.RunbookEnds;
+import io.quiesce.web.history.StartableRunbook;
+import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.overview.LongestWaits.AskingRun;
+import io.quiesce.web.overview.LongestWaits.RunWithIncident;
+import io.quiesce.web.search.RunQuery;
+import io.quiesce.web.search.RunSearch;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Collects the data of the front page: clusters, runs, open questions and stuck steps. Thread-safe. */
+@Component
+public final class Overview {
+
+    /** The default length of each list, short enough to keep the clusters in view. The page counts the rest. */
+    private static final int AT_FIRST = 10;
+
+    /** The maximum length of each list when the user asks for all entries. */
+    private static final int AT_MOST = 10_000;
+
+    /** The default length of the list on the page of questions. */
+    private static final int QUESTIONS = 50;
+
+    /** How many ended runs are shown. A link leads to the others. */
+    private static final int LATELY = 5;
+
+    private static final RunQuery RUNNING = RunQuery.of(Map.of("state", "running"), ZoneOffset.UTC);
+
+    private final ClusterStates states;
+    private final RunList runs;
+    private final RunSearch search;
+    private final LongestWaits waits;
+    private final StartableRunbooks startable;
+    private final StartButtons buttons;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final ZoneId zone;
+    private final Clock clock;
+    private final TransactionTemplate oneConnection;
+    private final Inventory inventory;
+    private final InventoryNotices notices;
+
+    Overview(
+            ClusterStates states,
+            RunList runs,
+            RunSearch search,
+            LongestWaits waits,
+            StartableRunbooks startable,
+            StartButtons buttons,
+            ClusterStatus status,
+            Cautions cautions,
+            ZoneId zone,
+            Clock clock,
+            PlatformTransactionManager transactions,
+            Inventory inventory,
+            InventoryNotices notices) {
+        this.states = states;
+        this.runs = runs;
+        this.search = search;
+        this.waits = waits;
+        this.startable = startable;
+        this.buttons = buttons;
+        this.status = status;
+        this.cautions = cautions;
+        this.zone = zone;
+        this.clock = clock;
+        this.oneConnection = new TransactionTemplate(transactions);
+        this.oneConnection.setReadOnly(true);
+        this.inventory = inventory;
+        this.notices = notices;
+    }
+
+    /**
+     * The content of the front page.
+     *
+     * @param time when the data was read
+     * @param running the active runs that are not shown with a cluster, the newest first
+     * @param waiting the open questions, the longest wait first
+     * @param stuck the stuck steps, the longest wait first
+     * @param ended the most recently ended runs
+     */
+    public record FrontPageContent(
+            PageTime time,
+            Headline headline,
+            List<ClusterRow> clusters,
+            List<SiteRow> sites,
+            ListHead<RunFacts> running,
+            ListHead<AskingRun> waiting,
+            ListHead<RunWithIncident> stuck,
+            List<EndedRun> ended,
+            InventoryNotices.Notices inventory) {
+
+        public FrontPageContent {
+            clusters = List.copyOf(clusters);
+            sites = List.copyOf(sites);
+            ended = List.copyOf(ended);
+        }
+    }
+
+    /** The content of the page of questions. */
+    public record OpenQuestions(PageTime time, ListHead<AskingRun> waiting) {}
+
+    /** @param all whether to return the full list instead of its first entries */
+    public OpenQuestions questions(boolean all) {
+        return new OpenQuestions(new PageTime(clock.instant(), zone), waits.questions(all ? AT_MOST : QUESTIONS));
+    }
+
+    /** @param all whether to return the full lists instead of their first entries */
+    public FrontPageContent now(boolean all) {
+        int atMost = all ? AT_MOST : AT_FIRST;
+        // outside the transaction, which an unreadable form or diagram would roll back
+        ListHead<AskingRun> waiting = waits.questions(atMost);
+        ListHead<RunWithIncident> stuck = waits.stuck(atMost);
+        return Objects.requireNonNull(oneConnection.execute(transaction -> read(waiting, stuck, atMost)));
+    }
+
+    private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
+        PageTime time = new PageTime(clock.instant(), zone);
+        RunbookEnds ends = startable.ends();
+        List<ClusterNow> all = states.all(waits.askingRunIds(), ends);
+        List<ClusterNow> clusters = all.stream()
+                .filter(each -> inventory.site(each.name()).isEmpty())
+                .toList();
+        Duration longest = waiting.isEmpty()
+                ? Duration.ZERO
+                : Duration.between(waiting.first().get(0).task().since(), time.now());
+        Headline headline = Headline.of(clusters, waiting.total(), longest, stuck.total(), time.now());
+        List<Caution> open = cautions.open();
+        List<ClusterRow> rows =
+                clusters.stream().map(cluster -> row(cluster, ends, open, time)).toList();
+        List<SiteRow> sites = all.stream()
+                .flatMap(each -> inventory.site(each.name()).stream()
+                        .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
+                .toList();
+        return new FrontPageContent(
+                time,
+                headline,
+                rows,
+                sites,
+                runsWithoutCluster(all, atMost),
+                waiting,
+                stuck,
+                endedRuns(ends),
+                notices.now(ends.runbooks()));
+    }
+
+    private ClusterRow row(ClusterNow cluster, RunbookEnds ends, List<Caution> open, PageTime time) {
+        List<StartableRunbook> runbooks = ends.runbooks();
+        return new ClusterRow(
+                cluster,
+                Activity.of(cluster, runbooks, time),
+                MainButton.of(
+                        cluster,
+                        remedy -> buttons.of(cluster.name(), remedy, runbooks),
+                        run -> buttons.next(run, ends)),
+                StartMenu.of(cluster, runbooks, time.now()),
+                open.stream()
+                        .filter(each -> each.cluster().equals(cluster.name()))
+                        .toList());
+    }
+
+    private List<EndedRun> endedRuns(RunbookEnds ends) {
+        List<String> ids = search.recentlyEndedIds(LATELY);
+        Map<String, ClusterState> after = status.afterEach(ids);
+        return runs.facts(ids).stream()
+                .map(run -> new EndedRun(run, run.tone(ends.of(run)), after.get(run.id())))
+                .toList();
+    }
+
+    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, int atMost) {
+        List<String> ids = new ArrayList<>(search.all(RUNNING, AT_MOST));
+        for (ClusterNow cluster : clusters) {
+            if (cluster.use() != null) {
+                ids.remove(cluster.use().lease().runId());
+            }
+        }
+        List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));
+        return new ListHead<>(first, Math.max(0, ids.size() - atMost));
+    }
+}

@@ -1,0 +1,93 @@
+package io.quiesce.web.overview;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.facts.ClusterState.Service;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookEnd;
+import io.quiesce.web.history.StartableRunbook;
+import io.quiesce.web.history.Tone;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What <i>Start…</i> offers for a cluster. Pure.
+ *
+ * <p>A runbook whose good end names another as {@code next} takes something down, and that other one brings it back.
+ * The menu only advises: its knowledge may be old, so each runbook can still be started.
+ */
+record StartMenu(List<StartableRunbook> possible, List<NotNow> notNow) {
+
+    /** How long a sighting is trusted. A person may have switched a host on since. */
+    private static final Duration FRESH = Duration.ofMinutes(15);
+
+    record NotNow(StartableRunbook runbook, String why) {}
+
+    StartMenu {
+        possible = List.copyOf(possible);
+        notNow = List.copyOf(notNow);
+    }
+
+    /** @param all the runbooks of all stacks */
+    static StartMenu of(ClusterNow cluster, List<StartableRunbook> all, Instant now) {
+        List<StartableRunbook> own = all.stream()
+                .filter(runbook -> cluster.stack().isOf(runbook.key()))
+                .toList();
+        List<StartableRunbook> possible = new ArrayList<>();
+        List<NotNow> notNow = new ArrayList<>();
+        for (StartableRunbook runbook : own) {
+            whyNot(runbook, own, cluster, now)
+                    .ifPresentOrElse(why -> notNow.add(new NotNow(runbook, why)), () -> possible.add(runbook));
+        }
+        return new StartMenu(possible, notNow);
+    }
+
+    public boolean isEmpty() {
+        return possible.isEmpty() && notNow.isEmpty();
+    }
+
+    private static Optional<String> whyNot(
+            StartableRunbook runbook, List<StartableRunbook> own, ClusterNow cluster, Instant now) {
+        if (runbook.needsNodes() || waysBack(runbook).findAny().isPresent()) {
+            return whyOff(cluster, now);
+        }
+        boolean bringsBack =
+                own.stream().flatMap(StartMenu::waysBack).anyMatch(back -> Originals.isOf(runbook.key(), back));
+        boolean isWhole = cluster.state().is(Service.SERVES_DATA)
+                && cluster.hosts().count(NodePresence.UP)
+                        == cluster.hosts().all().size();
+        return bringsBack && isWhole ? Optional.of("nothing is off or stopped") : Optional.empty();
+    }
+
+    private static Stream<String> waysBack(StartableRunbook runbook) {
+        return runbook.ends().stream()
+                .filter(end -> end.tone().equals(Optional.of(Tone.good)))
+                .map(RunbookEnd::next)
+                .flatMap(Optional::stream)
+                .filter(next -> !next.equals(runbook.key()));
+    }
+
+    private static Optional<String> whyOff(ClusterNow cluster, Instant now) {
+        if (isShutDown(cluster)) {
+            return Optional.of("the cluster is shut down");
+        }
+        boolean allOff = !cluster.hosts().all().isEmpty()
+                && cluster.hosts().all().stream().allMatch(host -> host.wasSeenOffAfter(now.minus(FRESH)));
+        return allOff ? Optional.of("all hosts are off") : Optional.empty();
+    }
+
+    /** Whether a shutdown of the whole cluster still holds. Some hosts, such as clients, may be meant to stay on. */
+    private static boolean isShutDown(ClusterNow cluster) {
+        RunFacts last = cluster.last();
+        return last != null
+                && !cluster.state().serves()
+                && last.node().isEmpty()
+                && cluster.lastLeftWork()
+                && cluster.lastTone().isDone()
+                && cluster.hosts().count(NodePresence.DOWN) > 0;
+    }
+}

@@ -1,0 +1,43 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.view.RedirectView;
+
+/** Receives <i>Check now</i> from the front page, and leads back there. */
+@Controller
+final class CheckNowForm {
+
+    private final Inventory inventory;
+    private final ClusterStatus status;
+
+    CheckNowForm(Inventory inventory, ClusterStatus status) {
+        this.inventory = inventory;
+        this.status = status;
+    }
+
+    @PostMapping("/clusters/check")
+    RedirectView check(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.CHECK);
+        if (clusters.isEmpty()) {
+            throw RequestRefused.unexpected("cluster", "", "the name of at least one cluster");
+        }
+        for (String name : clusters) {
+            if (inventory.cluster(name).isEmpty()) {
+                throw RequestRefused.unknown("cluster", name);
+            }
+        }
+        clusters.forEach(name -> status.request(name, visitor.person()));
+        RedirectView front = new RedirectView("/", true);
+        front.setStatusCode(HttpStatus.SEE_OTHER);
+        return front;
+    }
+}

@@ -1,0 +1,89 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.automation.notifications.channels.MissingAddresses;
+import io.quiesce.automation.powerfailure.Approvals;
+import io.quiesce.automation.powerfailure.Outlooks;
+import io.quiesce.automation.powerfailure.PowerFailures;
+import io.quiesce.record.transcript.RefusedAttempts;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.runbooks.deploy.NotDeployed;
+import io.quiesce.runbooks.release.EditedRunbooks;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.overview.Overview;
+import io.quiesce.web.visitor.Visitor;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The page that people see first: clusters, open questions and stuck steps. */
+@Controller
+final class FrontPage {
+
+    private final Overview overview;
+    private final NotDeployed notDeployed;
+    private final RefusedAttempts refused;
+    private final MissingAddresses addresses;
+    private final Approvals approvals;
+    private final PowerFailures failures;
+    private final EditedRunbooks edited;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
+    private final Outlooks outlooks;
+
+    FrontPage(
+            Overview overview,
+            NotDeployed notDeployed,
+            RefusedAttempts refused,
+            MissingAddresses addresses,
+            Approvals approvals,
+            PowerFailures failures,
+            EditedRunbooks edited,
+            ClusterPrivileges privileges,
+            Holds holds,
+            Outlooks outlooks) {
+        this.overview = overview;
+        this.notDeployed = notDeployed;
+        this.refused = refused;
+        this.addresses = addresses;
+        this.approvals = approvals;
+        this.failures = failures;
+        this.edited = edited;
+        this.privileges = privileges;
+        this.holds = holds;
+        this.outlooks = outlooks;
+    }
+
+    /**
+     * Shows the front page. A user who may not look at runs sees only what is not deployed or released.
+     *
+     * @param all whether long lists are shown in full
+     */
+    @GetMapping("/")
+    String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
+        model.addAttribute("notDeployed", notDeployed.now());
+        model.addAttribute("unreleased", edited.waiting());
+        if (visitor.mayView()) {
+            model.addAttribute("now", overview.now(all));
+            model.addAttribute("privileges", privileges);
+            model.addAttribute("holds", holds.all());
+            model.addAttribute("refusedTimers", refused.ofTimers());
+            model.addAttribute("toSetUp", addresses.sentences());
+            model.addAttribute("canFail", !failures.clusters().isEmpty());
+            model.addAttribute("failures", failures);
+            model.addAttribute("outlooks", outlooks);
+            model.addAttribute("inAdvance", approvals.open());
+        }
+        return "home";
+    }
+
+    /** @param all whether a long list is shown in full */
+    @GetMapping("/questions")
+    String questions(@RequestParam(defaultValue = "false") boolean all, Model model) {
+        Overview.OpenQuestions open = overview.questions(all);
+        model.addAttribute("waiting", open.waiting());
+        model.addAttribute("time", open.time());
+        model.addAttribute("privileges", privileges);
+        return "questions";
+    }
+}

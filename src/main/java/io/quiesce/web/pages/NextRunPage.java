@@ -1,0 +1,196 @@
+package io.quiesce.web.pages;
+
+import static org.springframework.web.bind.annotation.RequestMethod.GET;
+import static org.springframework.web.bind.annotation.RequestMethod.POST;
+
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.control.NextRunStarter;
+import io.quiesce.web.control.RemainingNodes;
+import io.quiesce.web.control.RepeatedRun;
+import io.quiesce.web.control.RunAbort;
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.history.RunState;
+import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/** Serves the buttons that start a remedy, the runbook that an end event names, or an earlier run again. GET asks for the reason, and POST starts the run. */
+@Controller
+final class NextRunPage {
+
+    private static final String REASON = "reason";
+    private static final String NO_REASON = "(no reason given)";
+
+    private final RunList runs;
+    private final StartableRunbooks startable;
+    private final LastRuns lastRuns;
+    private final RepeatedRun again;
+    private final RemainingNodes remaining;
+    private final StartButtons buttons;
+    private final NextRunStarter starter;
+    private final ClusterPrivileges privileges;
+
+    NextRunPage(
+            RunList runs,
+            StartableRunbooks startable,
+            LastRuns lastRuns,
+            RepeatedRun again,
+            RemainingNodes remaining,
+            StartButtons buttons,
+            NextRunStarter starter,
+            ClusterPrivileges privileges) {
+        this.runs = runs;
+        this.startable = startable;
+        this.lastRuns = lastRuns;
+        this.again = again;
+        this.remaining = remaining;
+        this.buttons = buttons;
+        this.starter = starter;
+        this.privileges = privileges;
+    }
+
+    /** @param after the ended run whose reason is offered */
+    @RequestMapping(
+            path = "/runs/remedy",
+            method = {GET, POST})
+    ModelAndView remedy(
+            @RequestParam(defaultValue = "") String cluster,
+            @RequestParam(defaultValue = "") String runbook,
+            @RequestParam(defaultValue = "") String node,
+            @RequestParam Optional<String> after,
+            Visitor visitor,
+            HttpServletRequest request) {
+        privileges.require(visitor, Privilege.START, cluster);
+        StartButton button = buttons.require(cluster, new Remedy(runbook, node), startable.runbooks());
+        String offered = after.map(this::find)
+                .filter(run -> !run.isActive() && run.cluster().equals(cluster))
+                .map(RunFacts::reason)
+                .orElse("");
+        return starter.begunBy(button, cluster)
+                .map(NextRunPage::toRun)
+                .orElseGet(() -> start(button, cluster, offered, request));
+    }
+
+    /** Starts the runbook that the end event names, or the same one again if the plan was rejected. */
+    @RequestMapping(
+            path = "/runs/{runId}/next",
+            method = {GET, POST})
+    ModelAndView next(@PathVariable String runId, Visitor visitor, HttpServletRequest request) {
+        privileges.requireOnRun(visitor, Privilege.START, runId);
+        RunFacts run = find(runId);
+        if (again.isRejected(run)) {
+            return again(runId, visitor, request);
+        }
+
+        StartButton button = buttons.next(run, startable.ends())
+                .orElseThrow(() -> RequestRefused.notNow("No runbook follows the end of this run."));
+        return starter.begunBy(button, run.cluster()).map(NextRunPage::toRun).orElseGet(() -> {
+            requireCurrent(lastRuns.determinesState(run), run);
+            return start(button, run.cluster(), run.reason(), request);
+        });
+    }
+
+    /** Starts the runbook of an ended run with the same values. */
+    @RequestMapping(
+            path = "/runs/{runId}/again",
+            method = {GET, POST})
+    ModelAndView again(@PathVariable String runId, Visitor visitor, HttpServletRequest request) {
+        privileges.requireOnRun(visitor, Privilege.START, runId);
+        RunFacts run = find(runId);
+        StartButton button = again.button(run)
+                .filter(any -> !run.isActive())
+                .orElseThrow(() -> RequestRefused.notNow("This run cannot be started again."));
+        if (run.state() == RunState.planned) {
+            return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
+        }
+        return starter.begunBy(button, run.cluster()).map(NextRunPage::toRun).orElseGet(() -> {
+            requireCurrent(again.isLast(run), run);
+            return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
+        });
+    }
+
+    /** Starts a new series for the nodes that an ended one has left. */
+    @RequestMapping(
+            path = "/runs/{runId}/remaining",
+            method = {GET, POST})
+    ModelAndView remaining(@PathVariable String runId, Visitor visitor, HttpServletRequest request) {
+        privileges.requireOnRun(visitor, Privilege.START, runId);
+        RunFacts run = find(runId);
+        StartButton button = remaining
+                .button(run)
+                .orElseThrow(() -> RequestRefused.notNow(
+                        "This run is not the latest series, is still at work, or has left no node."));
+        return starter.begunBy(button, run.cluster())
+                .map(NextRunPage::toRun)
+                .orElseGet(() -> askOrStart(button, run.cluster(), run.reason(), remaining.values(runId), request));
+    }
+
+    /** Leads to the start form if that asks for more than the button knows. */
+    private ModelAndView start(StartButton button, String cluster, String offered, HttpServletRequest request) {
+        if (!starter.needsForm(button)) {
+            return askOrStart(
+                    button, cluster, offered, NextRunStarter.startValues(button, cluster, NO_REASON), request);
+        }
+
+        Map<String, Object> values = NextRunStarter.startValues(button, cluster, offered);
+        UriComponentsBuilder form = UriComponentsBuilder.fromPath("/start/" + button.runbook());
+        values.keySet().forEach(name -> form.queryParam(name, "{" + name + "}"));
+        return new ModelAndView(
+                "redirect:" + form.encode().buildAndExpand(values).toUriString());
+    }
+
+    /** @param values their reason counts only for a program that sends none */
+    private ModelAndView askOrStart(
+            StartButton button,
+            String cluster,
+            String offered,
+            Map<String, Object> values,
+            HttpServletRequest request) {
+        if (!request.getMethod().equals("POST")) {
+            return new ModelAndView(
+                    "reason",
+                    Map.of(
+                            "button",
+                            button,
+                            "cluster",
+                            cluster,
+                            "offered",
+                            offered.equals(NO_REASON) ? "" : offered,
+                            "longest",
+                            RunAbort.MAX_REASON));
+        }
+        Map<String, Object> given = new HashMap<>(values);
+        Optional.ofNullable(request.getParameter(REASON)).ifPresent(reason -> given.put(REASON, reason));
+        return toRun(starter.start(button.runbook(), given));
+    }
+
+    private RunFacts find(String runId) {
+        return runs.find(runId).orElseThrow(() -> RequestRefused.unknown("run", runId));
+    }
+
+    private static void requireCurrent(boolean isCurrent, RunFacts run) {
+        if (!isCurrent) {
+            throw RequestRefused.notNow("Other runs have worked on %s since this one.".formatted(run.cluster()));
+        }
+    }
+
+    private static ModelAndView toRun(String runId) {
+        return new ModelAndView("redirect:/runs/" + runId);
+    }
+}

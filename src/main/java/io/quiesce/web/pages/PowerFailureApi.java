@@ -1,0 +1,153 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.automation.powerfailure.Approval;
+import io.quiesce.automation.powerfailure.Approval.ApprovalState;
+import io.quiesce.automation.powerfailure.Approvals;
+import io.quiesce.automation.powerfailure.Outlook;
+import io.quiesce.automation.powerfailure.Outlooks;
+import io.quiesce.automation.powerfailure.PowerFailures;
+import io.quiesce.automation.powerfailure.PowerReportOutcome;
+import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.RunSentences;
+import io.quiesce.web.visitor.Visitor;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.camunda.bpm.engine.IdentityService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The endpoints that the daemon of a power supply calls. */
+@RestController
+final class PowerFailureApi {
+
+    private static final int MAX_NAME_LENGTH = 255;
+
+    private final PowerFailures failures;
+    private final Approvals approvals;
+    private final LastRuns lastRuns;
+    private final IdentityService identity;
+    private final Clock clock;
+    private final ClusterPrivileges privileges;
+    private final Outlooks outlooks;
+
+    PowerFailureApi(
+            PowerFailures failures,
+            Approvals approvals,
+            LastRuns lastRuns,
+            IdentityService identity,
+            Clock clock,
+            ClusterPrivileges privileges,
+            Outlooks outlooks) {
+        this.failures = failures;
+        this.approvals = approvals;
+        this.lastRuns = lastRuns;
+        this.identity = identity;
+        this.clock = clock;
+        this.privileges = privileges;
+        this.outlooks = outlooks;
+    }
+
+    /**
+     * Says whether a cluster's shutdown is approved, should its power fail now.
+     *
+     * @param outlook null unless it is approved and has been checked
+     */
+    record Ready(String cluster, boolean approved, String text, @Nullable Outlook outlook) {}
+
+    /** Lets a person who sets up a daemon test its access. Changes nothing. */
+    @GetMapping("/power-failure")
+    List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
+        clusters.forEach(cluster -> privileges.require(visitor, Privilege.REPORT_POWER_FAILURE, cluster));
+        List<String> known = failures.clusters();
+        return clusters.stream().map(cluster -> ready(cluster, known)).toList();
+    }
+
+    private Ready ready(String cluster, List<String> known) {
+        if (!known.contains(cluster)) {
+            return new Ready(cluster, false, RunSentences.cannotShutDown(known), null);
+        }
+        String obstacle = RunSentences.NOT_APPROVED;
+        for (Approval approval : approvals.open()) {
+            if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
+                Optional<String> lack = failures.lacks(approval);
+                if (lack.isEmpty()) {
+                    return new Ready(
+                            cluster,
+                            true,
+                            "Its shutdown is approved until %s.".formatted(approval.until()),
+                            outlooks.of(cluster).orElse(null));
+                }
+                obstacle = lack.get();
+            }
+        }
+        return new Ready(cluster, false, obstacle, null);
+    }
+
+    /** @param clusters the clusters that are losing power; an empty list never means all */
+    @PostMapping("/power-failure")
+    ResponseEntity<List<PowerReportOutcome>> begin(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestHeader(name = "User-Agent", defaultValue = "") String client,
+            Visitor visitor) {
+        // the script of earlier releases leaves curl's own name in place
+        boolean mayBeEarlierScript = client.startsWith("curl/");
+        List<PowerReportOutcome> outcomes = report(
+                clusters,
+                visitor,
+                own -> failures.begin(own, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
+        return ResponseEntity.status(status(outcomes)).body(outcomes);
+    }
+
+    /** Scripts repeat a report until it is answered with 2xx. */
+    private static HttpStatus status(List<PowerReportOutcome> outcomes) {
+        List<ReportState> states =
+                outcomes.stream().map(PowerReportOutcome::state).toList();
+        if (states.contains(ReportState.refused)) {
+            return HttpStatus.CONFLICT;
+        }
+        return states.contains(ReportState.ignored) ? HttpStatus.OK : HttpStatus.ACCEPTED;
+    }
+
+    @DeleteMapping("/power-failure")
+    List<PowerReportOutcome> back(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        return report(clusters, visitor, own -> failures.back(own, visitor.person()));
+    }
+
+    /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */
+    private List<PowerReportOutcome> report(
+            List<String> clusters, Visitor visitor, Function<List<String>, List<PowerReportOutcome>> handling) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
+        for (String cluster : clusters) {
+            if (cluster.length() > MAX_NAME_LENGTH || cluster.chars().anyMatch(Character::isISOControl)) {
+                throw RequestRefused.wrong(
+                        "A value of cluster is no name: expected at most %d characters, and no control character."
+                                .formatted(MAX_NAME_LENGTH));
+            }
+        }
+        List<String> own = clusters.stream()
+                .filter(cluster -> privileges.allow(visitor, Privilege.REPORT_POWER_FAILURE, cluster))
+                .toList();
+        // one cluster of another team must not keep the others from going down
+        List<PowerReportOutcome> outcomes = own.isEmpty() && !clusters.isEmpty()
+                ? List.of()
+                : Visitor.bypassingRights(identity, () -> handling.apply(own));
+        clusters.forEach(cluster -> privileges.require(visitor, Privilege.REPORT_POWER_FAILURE, cluster));
+        return outcomes;
+    }
+}

@@ -1,0 +1,36 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.core.facts.Readiness;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Inventory;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Tells programs whether the scheduled runbooks could be approved today. */
+@RestController
+final class ReadinessApi {
+
+    private final Readinesses readinesses;
+    private final Inventory inventory;
+
+    ReadinessApi(Readinesses readinesses, Inventory inventory) {
+        this.readinesses = readinesses;
+        this.inventory = inventory;
+    }
+
+    @GetMapping("/readiness")
+    List<Readiness> list(@RequestParam Optional<String> cluster) {
+        return cluster.map(this::of).orElseGet(readinesses::all);
+    }
+
+    private List<Readiness> of(String cluster) {
+        if (inventory.clusterOrSite(cluster).isEmpty()) {
+            throw RequestRefused.unknown("cluster", cluster);
+        }
+        return readinesses.of(cluster);
+    }
+}

@@ -1,0 +1,93 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
+import io.quiesce.record.transcript.RefusedAttempts;
+import io.quiesce.run.approval.Hold;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.control.RunAbort;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.live.LiveRun;
+import io.quiesce.web.live.RunReader;
+import io.quiesce.web.live.WholePlans;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import java.util.List;
+import java.util.SortedMap;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The page of one run, and the page of the attempts that belong to none. */
+@Controller
+final class RunPages {
+
+    private static final int LATEST_ATTEMPTS = 200;
+
+    private final RunReader reader;
+    private final RunList runs;
+    private final RefusedAttempts attempts;
+    private final WholePlans plans;
+    private final Inventory inventory;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
+
+    RunPages(
+            RunReader reader,
+            RunList runs,
+            RefusedAttempts attempts,
+            WholePlans plans,
+            Inventory inventory,
+            ClusterPrivileges privileges,
+            Holds holds) {
+        this.reader = reader;
+        this.runs = runs;
+        this.attempts = attempts;
+        this.plans = plans;
+        this.inventory = inventory;
+        this.privileges = privileges;
+        this.holds = holds;
+    }
+
+    @GetMapping("/runs/{runId}")
+    String run(@PathVariable String runId, Model model, Visitor visitor) {
+        LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> runs.unknown(runId));
+        model.addAttribute("run", live.run());
+        model.addAttribute("missing", runs.deletedPhases(runId));
+        model.addAttribute("hasPlan", plans.exists(runId));
+        model.addAttribute("answer", live.answer());
+        model.addAttribute("partOf", live.partOf());
+        String cluster = live.run().cluster();
+        List<String> clusters = inventory.site(cluster).map(Site::clusters).orElse(List.of(cluster));
+        SortedMap<String, Hold> held = holds.all();
+        model.addAttribute(
+                "holds",
+                clusters.stream().filter(held::containsKey).map(held::get).toList());
+        model.addAttribute("mayStart", privileges.mayStart(visitor, cluster) && !held.containsKey(cluster));
+        model.addAttribute("maySteer", privileges.allow(visitor, Privilege.STEER_SERIES, cluster));
+        model.addAttribute("mayAbort", privileges.allow(visitor, Privilege.ABORT, cluster));
+        model.addAttribute(
+                "mayCheck",
+                visitor.has(Privilege.CHECK) && inventory.cluster(cluster).isPresent());
+        model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
+        model.addAttribute("longestReason", RunAbort.MAX_REASON);
+        return "run";
+    }
+
+    /** The latest plan of a run, with no list cut. */
+    @GetMapping("/runs/{runId}/plan")
+    String plan(@PathVariable String runId, Model model) {
+        model.addAttribute("runId", runId);
+        model.addAttribute("title", "Plan: " + plans.whole(runId).path("title").asText());
+        return "plan";
+    }
+
+    /** Lists refused attempts outside any run, such as starts and deployments. */
+    @GetMapping("/runs/refused")
+    String refusedAttempts(Model model) {
+        model.addAttribute("attempts", attempts.latest(LATEST_ATTEMPTS));
+        return "refused";
+    }
+}

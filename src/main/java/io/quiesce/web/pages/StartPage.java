@@ -1,0 +1,121 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.control.NextRunStarter;
+import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.StartableRunbook;
+import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.releasing.ReleaseDesk;
+import io.quiesce.web.starting.StartForm;
+import io.quiesce.web.starting.StartFormReader;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/** Shows a runbook's start form for one cluster, and starts the run. */
+@Controller
+final class StartPage {
+
+    /** The fields that a link may fill in. Others keep the defaults of the form's author. */
+    private static final Set<String> PREFILLED = Set.of("node", "reason");
+
+    private final StartableRunbooks startable;
+    private final StartButtons buttons;
+    private final StartFormReader forms;
+    private final NextRunStarter starter;
+    private final ReleaseDesk releases;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
+
+    StartPage(
+            StartableRunbooks startable,
+            StartButtons buttons,
+            StartFormReader forms,
+            NextRunStarter starter,
+            ReleaseDesk releases,
+            ClusterPrivileges privileges,
+            Holds holds) {
+        this.startable = startable;
+        this.buttons = buttons;
+        this.forms = forms;
+        this.starter = starter;
+        this.releases = releases;
+        this.privileges = privileges;
+        this.holds = holds;
+    }
+
+    @GetMapping("/start/{key}")
+    ModelAndView show(@PathVariable String key, @RequestParam Map<String, String> query, Visitor visitor) {
+        String cluster = query.getOrDefault(StartForm.CLUSTER, "");
+        privileges.require(visitor, Privilege.START, cluster);
+        StartableRunbook runbook = runbook(key, cluster);
+        Map<String, String> given = new HashMap<>(query);
+        given.keySet().retainAll(PREFILLED);
+        return forms.read(key, cluster, given)
+                .map(form -> page(runbook, form))
+                .orElseGet(() -> inTasklist(key, cluster));
+    }
+
+    /** Leads to the new run. A refused start shows the form again, with the reason and all that was typed. */
+    @PostMapping("/start/{key}")
+    ModelAndView start(@PathVariable String key, @RequestParam Map<String, String> sent, Visitor visitor) {
+        String cluster = sent.getOrDefault(StartForm.CLUSTER, "");
+        privileges.require(visitor, Privilege.START, cluster);
+        StartableRunbook runbook = runbook(key, cluster);
+        Optional<StartForm> form = forms.read(key, cluster, Map.of());
+        if (form.isEmpty()) {
+            return inTasklist(key, cluster);
+        }
+        try {
+            return new ModelAndView(
+                    "redirect:/runs/" + starter.start(key, form.get().variables(sent)));
+        } catch (RequestRefused refused) {
+            ModelAndView page = page(runbook, form.get().filledWith(sent)).addObject("refusal", refused.sentence());
+            page.setStatus(HttpStatusCode.valueOf(refused.status()));
+            return page;
+        }
+    }
+
+    /** @throws RequestRefused if the cluster is unknown, or the runbook is not one of its stack */
+    private StartableRunbook runbook(String key, String cluster) {
+        List<StartableRunbook> runbooks = startable.runbooks();
+        buttons.require(cluster, new Remedy(key, null), runbooks);
+        return runbooks.stream()
+                .filter(each -> each.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private ModelAndView page(StartableRunbook runbook, StartForm form) {
+        return new ModelAndView(
+                        "start",
+                        Map.of(
+                                "runbook",
+                                runbook,
+                                "form",
+                                form,
+                                "rule",
+                                releases.beforeStart(runbook.key(), form.cluster())))
+                .addObject("hold", holds.all().get(form.cluster()));
+    }
+
+    /** Both names are known ones by now, and need no escaping. */
+    private static ModelAndView inTasklist(String key, String cluster) {
+        return new ModelAndView(
+                "redirect:/camunda/app/tasklist/default/#/?processStart=%s&cluster=%s".formatted(key, cluster));
+    }
+}

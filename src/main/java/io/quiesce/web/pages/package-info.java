@@ -1,0 +1,7 @@
+/**
+ * The controllers of the pages and of the API. They read and translate; the other packages of {@code runs} decide.
+ */
+@NullMarked
+package io.quiesce.web.pages;
+
+import org.jspecify.annotations.NullMarked;

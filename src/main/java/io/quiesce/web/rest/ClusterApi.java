@@ -1,0 +1,202 @@
+package io.quiesce.web.rest;
+
+import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.core.api.Check;
+import io.quiesce.core.api.ClusterEntry;
+import io.quiesce.core.api.HoldEntry;
+import io.quiesce.core.api.HoldRequest;
+import io.quiesce.core.api.LiftRequest;
+import io.quiesce.core.api.Remedy;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.run.approval.Hold;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.web.control.HoldRequests;
+import io.quiesce.web.live.ClusterNodes;
+import io.quiesce.web.live.NodeSeen;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The state of clusters, and their holds. */
+@RestController
+final class ClusterApi {
+
+    private final Inventory inventory;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final ClusterNodes nodes;
+    private final Leases leases;
+    private final Holds holds;
+    private final HoldRequests holdRequests;
+
+    ClusterApi(
+            Inventory inventory,
+            ClusterStatus status,
+            Cautions cautions,
+            ClusterNodes nodes,
+            Leases leases,
+            Holds holds,
+            HoldRequests holdRequests) {
+        this.inventory = inventory;
+        this.status = status;
+        this.cautions = cautions;
+        this.nodes = nodes;
+        this.leases = leases;
+        this.holds = holds;
+        this.holdRequests = holdRequests;
+    }
+
+    @Operation(summary = "List the clusters with their last known state. Contacts no host.")
+    @GetMapping(Routes.CLUSTERS)
+    List<ClusterEntry> listClusters() {
+        return entries(inventory.clusters());
+    }
+
+    @Operation(summary = "Read the last known state of a cluster.")
+    @GetMapping(Routes.CLUSTER)
+    ClusterEntry readCluster(@PathVariable String cluster) {
+        return entries(List.of(named(cluster))).get(0);
+    }
+
+    @Operation(summary = "Ask for a new state. Poll the cluster until checking is false.")
+    @PostMapping(Routes.CHECK)
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    ClusterEntry checkCluster(@PathVariable String cluster, Visitor visitor) {
+        visitor.require(Privilege.CHECK);
+        status.request(named(cluster).name(), visitor.person());
+        return readCluster(cluster);
+    }
+
+    @Operation(summary = "Put a cluster on hold. The answer is 409 if it is on hold already.")
+    @PostMapping(path = Routes.HOLD, consumes = MediaType.APPLICATION_JSON_VALUE)
+    ClusterEntry placeHold(@PathVariable String cluster, @RequestBody HoldRequest request, Visitor visitor) {
+        holdRequests.place(cluster, request.until(), request.reason(), visitor);
+        return readCluster(cluster);
+    }
+
+    @Operation(summary = "Lift the hold of a cluster. The answer is 409 if it has none.")
+    @PostMapping(path = Routes.LIFT_HOLD, consumes = MediaType.APPLICATION_JSON_VALUE)
+    ClusterEntry liftHold(@PathVariable String cluster, @RequestBody LiftRequest request, Visitor visitor) {
+        holdRequests.lift(named(cluster).name(), request.reason(), visitor);
+        return readCluster(cluster);
+    }
+
+    private Cluster named(String name) {
+        return inventory.cluster(name).orElseThrow(() -> RequestRefused.unknown("cluster", name));
+    }
+
+    private List<ClusterEntry> entries(List<Cluster> clusters) {
+        // first, so that "not checking" never comes with a state from before the check
+        Set<String> checking = status.beingChecked();
+        Map<String, ClusterState> states = status.all();
+        List<Caution> open = cautions.open();
+        Map<String, List<NodeSeen>> seen = nodes.all();
+        Map<String, String> holders = new HashMap<>();
+        leases.all().forEach(lease -> holders.put(lease.cluster(), lease.runId()));
+        Map<String, Hold> held = holds.all();
+        return clusters.stream()
+                .map(cluster -> entry(
+                        cluster,
+                        Optional.ofNullable(states.get(cluster.name())),
+                        checking.contains(cluster.name()),
+                        open,
+                        seen.getOrDefault(cluster.name(), List.of()),
+                        holders.get(cluster.name()),
+                        holdEntry(held.get(cluster.name()))))
+                .toList();
+    }
+
+    private static ClusterEntry entry(
+            Cluster cluster,
+            Optional<ClusterState> state,
+            boolean checking,
+            List<Caution> open,
+            List<NodeSeen> nodes,
+            @Nullable String heldBy,
+            @Nullable HoldEntry hold) {
+        return new ClusterEntry(
+                cluster.name(),
+                cluster.stack().id(),
+                state.map(ClusterState::service)
+                        .orElse(ClusterState.Service.UNKNOWN)
+                        .word(),
+                state.map(its -> its.problems().stream()
+                                .map(CheckResult::sentence)
+                                .findFirst()
+                                .orElse(""))
+                        .orElse("The cluster has not been checked yet."),
+                state.map(ClusterState::checkedAt).orElse(null),
+                state.map(ClusterState::lastAnswerAt).orElse(null),
+                checking,
+                remedy(state.flatMap(ClusterState::remedy)),
+                state.stream()
+                        .flatMap(its -> its.checks().stream().map(check -> check(check, its)))
+                        .toList(),
+                open.stream()
+                        .filter(caution -> caution.cluster().equals(cluster.name()))
+                        .map(Caution::text)
+                        .distinct()
+                        .toList(),
+                RunBodies.nodes(nodes),
+                heldBy,
+                hold);
+    }
+
+    private @Nullable HoldEntry holdEntry(@Nullable Hold hold) {
+        return hold == null
+                ? null
+                : new HoldEntry(
+                        hold.until().toString(),
+                        hold.isOverdue(holdRequests.today()),
+                        hold.reason(),
+                        hold.person(),
+                        hold.placedAt());
+    }
+
+    private static Check check(CheckResult check, ClusterState state) {
+        return new Check(
+                check.name(),
+                check.subject(),
+                RunBodies.word(check.status()),
+                check.sentence(),
+                check.status() == CheckStatus.OK ? null : state.since(check),
+                items(check.objects()),
+                items(check.nodes()),
+                remedy(Optional.ofNullable(check.remedy())),
+                check.advice(),
+                check.output());
+    }
+
+    private static List<Check.Item> items(List<CheckResult.Item> items) {
+        return items.stream()
+                .map(item -> new Check.Item(item.name(), item.detail()))
+                .toList();
+    }
+
+    private static @Nullable Remedy remedy(Optional<io.quiesce.core.facts.Remedy> remedy) {
+        return remedy.map(its -> new Remedy(its.runbook(), its.node())).orElse(null);
+    }
+}

@@ -1,0 +1,38 @@
+package io.quiesce.web.rest;
+
+import io.quiesce.core.api.RunEntry;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunList;
+import io.quiesce.web.history.Tone;
+import io.quiesce.web.overview.RunTones;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Adds the status to the facts of runs. Thread-safe. */
+@Component
+final class RunEntries {
+
+    private final RunList runs;
+    private final RunTones tones;
+
+    RunEntries(RunList runs, RunTones tones) {
+        this.runs = runs;
+        this.tones = tones;
+    }
+
+    RunEntry of(String runId) {
+        return of(runs.find(runId).orElseThrow(() -> runs.unknown(runId)));
+    }
+
+    RunEntry of(RunFacts run) {
+        return of(List.of(run)).get(0);
+    }
+
+    List<RunEntry> of(List<RunFacts> found) {
+        Map<String, Tone> byId = tones.of(found);
+        return found.stream()
+                .map(run -> RunBodies.entry(run, byId.getOrDefault(run.id(), Tone.over)))
+                .toList();
+    }
+}

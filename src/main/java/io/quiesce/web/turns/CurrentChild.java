@@ -1,0 +1,29 @@
+package io.quiesce.web.turns;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The child that a series waits for.
+ *
+ * @param turn the name of its node or batch
+ * @param step the name of the activity that it is in; empty between two
+ * @param asks whether it waits for a person
+ * @param broken whether it has an incident
+ * @param progress what its wait last saw; null unless it is in a wait that takes samples
+ * @param timeout when its wait or its reboot has taken too long; null if that is not known
+ * @param changes what it has sent so far, the earliest first
+ */
+public record CurrentChild(
+        String run,
+        String turn,
+        String step,
+        boolean asks,
+        boolean broken,
+        @Nullable Progress progress,
+        @Nullable Instant timeout,
+        List<String> changes) {
+
+    public record Progress(String sentence, long left, long total, Instant at) {}
+}

@@ -1,0 +1,147 @@
+package io.quiesce.app.cli.lint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.app.cli.Session;
+import io.quiesce.runbooks.folder.Shipped;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LintCommandTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void ourOwnDiagramsAndFormsAreClean() {
+        Session lint = Session.of("lint", ".", "--json");
+
+        assertThat(lint.exitCode()).as(lint.out()).isZero();
+        assertThat(lint.json().path("runbooks")).hasSameSizeAs(Shipped.RUNBOOKS);
+    }
+
+    @Test
+    void shippedPhasesFormsAndScriptsCountAsDeployed() throws IOException {
+        copy("ceph-shutdown", "ceph-shutdown-mine", "mine.bpmn");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).as(lint.out()).isZero();
+        assertThat(lint.out()).contains("Runbooks checked: 1. No faults.");
+    }
+
+    @Test
+    void namesFileAndElementForRulesAndForTheEnginesParser() throws IOException {
+        edit(copy("hosts-shutdown", "hosts-a", "a.bpmn"), "${surveyHosts}", "${surveyHost}");
+        edit(
+                copy("hosts-shutdown", "hosts-b", "processes/b.bpmn"),
+                " default=\"Flow_PlanApproved_PlanWasRejected\"",
+                " default=\"Flow_PlanApproved_RenewOldPlan\"");
+        edit(
+                copy("hosts-shutdown", "hosts-c", "c.bpmn"),
+                "name=\"result\" value=\"good\"",
+                "name=\"sets\" value=\"x\"");
+        Files.writeString(folder.resolve("d.bpmn"), "<bpmn:definitions");
+
+        Session lint = Session.of("lint", folder.toString(), "--json");
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(places(lint))
+                .contains(
+                        "a.bpmn Task_SurveyHosts unknown-step",
+                        "processes/b.bpmn Gateway_PlanApproved refused-by-engine",
+                        "c.bpmn  refused-by-engine",
+                        "d.bpmn  unreadable-file");
+    }
+
+    @Test
+    void findsMissingScriptsAndFormsThatNobodyUses() throws IOException {
+        Path diagram = copy("ceph-shutdown", "ceph-mine", "mine.bpmn");
+        Files.writeString(diagram, Files.readString(diagram).replaceFirst(">scripts/ceph/", ">scripts/gone/"));
+        Files.writeString(folder.resolve("lonely.form"), "{\"id\": \"lonely\", \"components\": []}");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out())
+                .containsPattern("mine.bpmn, \\w+ \\[unusable-script]")
+                .contains("The file lonely.form");
+    }
+
+    @Test
+    void findsAFaultInTheDescriptionOfAStack() throws IOException {
+        copy("hosts-shutdown", "shop-shutdown", "shop.bpmn");
+        Path scripts = Files.createDirectories(folder.resolve("scripts/shop"));
+        Files.writeString(scripts.resolve("stack.yml"), "title: Shop\npakages: [shop-*]\n");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out()).contains("stack.yml", "line 2", "pakages");
+    }
+
+    @Test
+    void findsADescriptionOfAStackThatProtectsNothingForLackOfARunbook() throws IOException {
+        copy("ceph-shutdown", "ceph-mine", "mine.bpmn");
+        Path scripts = Files.createDirectories(folder.resolve("scripts/hosts"));
+        Files.writeString(scripts.resolve("stack.yml"), "packages: [shop-*]\n");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out()).contains("scripts/hosts/stack.yml");
+    }
+
+    @Test
+    void checksStacksAndNodesOnlyAgainstAnInventory() throws IOException {
+        edit(copy("hosts-shutdown", "hosts-a", "a.bpmn"), "sourceExpression=\"all\"", "sourceExpression=\"db\"");
+        copy("ceph-shutdown", "ceph-b", "b.bpmn");
+        Path inventory = Files.writeString(
+                folder.resolve("inventory.yml"),
+                "quiesce: {clusters: [{name: web, stack: hosts, nodes: [{name: w, address: 127.0.0.1}]}]}");
+
+        assertThat(places(Session.of("lint", folder.toString(), "--json"))).isEmpty();
+        assertThat(places(Session.of("lint", folder.toString(), "--json", "--inventory", inventory.toString())))
+                .contains("b.bpmn ceph-b unknown-runbook")
+                .anyMatch(place -> place.matches("a.bpmn \\w+ unknown-nodes"));
+    }
+
+    @Test
+    void aFolderWithoutRunbooksIsNotClean() {
+        assertThat(Session.of("lint", folder.toString()).exitCode()).isEqualTo(1);
+        assertThat(Session.of("lint", folder.resolve("none").toString()).exitCode())
+                .isEqualTo(2);
+    }
+
+    private Path copy(String original, String id, String name) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(
+                file,
+                Files.readString(Path.of("processes", original + ".bpmn"))
+                        .replace('"' + original + '"', '"' + id + '"'));
+    }
+
+    private static void edit(Path file, String from, String to) throws IOException {
+        assertThat(file).content().contains(from);
+        Files.writeString(file, Files.readString(file).replace(from, to));
+    }
+
+    private static List<String> places(Session lint) {
+        List<String> places = new ArrayList<>();
+        for (JsonNode one : lint.json().required("violations")) {
+            places.add(String.join(
+                    " ",
+                    one.path("file").asText(),
+                    one.path("element").asText(),
+                    one.path("rule").asText()));
+        }
+        return places;
+    }
+}

@@ -1,0 +1,92 @@
+package io.quiesce.app.start;
+
+import static io.quiesce.app.start.DatabaseAddress.addedProperties;
+import static io.quiesce.app.start.DatabaseAddress.reliableUrl;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
+import org.springframework.boot.autoconfigure.flyway.FlywayMigrationStrategy;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+
+class DatabaseAddressTest {
+
+    @Test
+    void anH2FileIsOpenedWithoutWriteDelay() {
+        assertThat(reliableUrl("jdbc:h2:file:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE"))
+                .isEqualTo("jdbc:h2:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0");
+        assertThat(reliableUrl("jdbc:h2:~/quiesce")).isEqualTo("jdbc:h2:async:~/quiesce;WRITE_DELAY=0");
+        assertThat(reliableUrl("jdbc:h2:C:/quiesce")).isEqualTo("jdbc:h2:async:C:/quiesce;WRITE_DELAY=0");
+    }
+
+    @Test
+    void anotherWayToTheFileOrToAServerIsLeftAlone() {
+        assertThat(reliableUrl("jdbc:h2:async:./quiesce")).isEqualTo("jdbc:h2:async:./quiesce;WRITE_DELAY=0");
+        assertThat(reliableUrl("jdbc:h2:file:nio:./quiesce")).isEqualTo("jdbc:h2:file:nio:./quiesce;WRITE_DELAY=0");
+        assertThat(reliableUrl("jdbc:h2:tcp://db/quiesce")).isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0");
+    }
+
+    @Test
+    void aServerThatDoesNotAnswerIsGivenUp() {
+        assertThat(reliableUrl("jdbc:postgresql://db/quiesce"))
+                .isEqualTo("jdbc:postgresql://db/quiesce"
+                        + "?ApplicationName=quiesce&connectTimeout=5&socketTimeout=30&tcpKeepAlive=true");
+    }
+
+    @Test
+    void aMigrationMayTakeLongerThanAnyOtherStatement() {
+        assertThat(addedProperties("jdbc:postgresql://db/quiesce"))
+                .containsEntry(
+                        "spring.flyway.url",
+                        "jdbc:postgresql://db/quiesce"
+                                + "?ApplicationName=quiesce&connectTimeout=5&socketTimeout=7200&tcpKeepAlive=true")
+                .containsKeys("spring.flyway.user", "spring.flyway.password");
+    }
+
+    @Test
+    void flywayLogsInAsTheApplicationDoes() {
+        new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(DataSourceAutoConfiguration.class, FlywayAutoConfiguration.class))
+                .withPropertyValues(
+                        "spring.datasource.url=jdbc:postgresql://db.invalid/quiesce",
+                        "spring.datasource.username=q",
+                        "spring.datasource.password=s3cret")
+                .withInitializer(new DatabaseAddress())
+                .withBean(FlywayMigrationStrategy.class, () -> nothingIsMigrated -> {})
+                .run(context -> assertThat(
+                                context.getBean(Flyway.class).getConfiguration().getDataSource())
+                        .isInstanceOfSatisfying(SimpleDriverDataSource.class, own -> {
+                            assertThat(own.getUrl()).contains("socketTimeout=7200");
+                            assertThat(own.getUsername()).isEqualTo("q");
+                            assertThat(own.getPassword()).isEqualTo("s3cret");
+                        }));
+    }
+
+    @Test
+    void settingsGivenInTheUrlAreKept() {
+        assertThat(reliableUrl("jdbc:h2:~/quiesce;write_delay=100"))
+                .isEqualTo("jdbc:h2:async:~/quiesce;write_delay=100");
+        assertThat(reliableUrl("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"))
+                .isEqualTo("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"
+                        + "&ApplicationName=quiesce&connectTimeout=5");
+    }
+
+    @Test
+    void aServerMissesAnEngineWhoseMachineIsGone() {
+        assertThat(addedProperties("jdbc:postgresql://db/quiesce").get("spring.datasource.hikari.connection-init-sql"))
+                .asString()
+                .contains("tcp_keepalives_idle = 5", "tcp_user_timeout = 11000");
+        assertThat(addedProperties("jdbc:h2:~/quiesce")).containsOnlyKeys("spring.datasource.url");
+    }
+
+    @Test
+    void otherDatabasesAreLeftAlone() {
+        assertThat(reliableUrl("jdbc:h2:mem:x")).isEqualTo("jdbc:h2:mem:x");
+        assertThat(reliableUrl("")).isEmpty();
+    }
+}

@@ -1,0 +1,19 @@
+package io.quiesce.automation.schedule;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+@Tag(Part.POSTGRESQL)
+final class ScheduleTablesOnPostgresIT extends ScheduleTablesTest {
+
+    @Override
+    DataSource database() {
+        DataSource database = new DriverManagerDataSource(Postgres.empty().url());
+        Flyway.configure().dataSource(database).load().migrate();
+        return database;
+    }
+}

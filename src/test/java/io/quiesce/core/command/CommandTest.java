@@ -1,0 +1,47 @@
+package io.quiesce.core.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CommandTest {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".", "..", "-rf", "a/b", "a b", "a*", "a\n"})
+    void refusesAnIdThatIsNoPlainFileName(String id) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Command.read(id, "true", SECOND))
+                .withMessageContaining("'" + id + "'");
+    }
+
+    @Test
+    void refusesAnEmptyLine() {
+        assertThatIllegalArgumentException().isThrownBy(() -> Command.read("a", " ", SECOND));
+    }
+
+    @Test
+    void refusesADeadlineThatHasPassed() {
+        assertThatIllegalArgumentException().isThrownBy(() -> Command.read("a", "true", Duration.ZERO));
+    }
+
+    @Test
+    void aRequestToAPowerControlIsNoActOfItsNode() {
+        assertThat(Command.power("a", "power on", SECOND).kind().isAct()).isFalse();
+        assertThat(Command.read("a", "true", SECOND).kind().isAct()).isFalse();
+        assertThat(Command.act("a", "true", SECOND).kind().isAct()).isTrue();
+        assertThat(Command.lastAct("a", "true", SECOND).kind().isAct()).isTrue();
+        assertThat(Command.longAct("a", "true", SECOND).kind().isAct()).isTrue();
+    }
+
+    @Test
+    void doesNotPrintItsInput() {
+        assertThat(Command.read("a", "cat", SECOND).withInput("s3cret"))
+                .hasToString("Command[id=a, line=cat, kind=READ, deadline=PT1S]");
+    }
+}

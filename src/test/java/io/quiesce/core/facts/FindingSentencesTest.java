@@ -1,0 +1,67 @@
+package io.quiesce.core.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The only test that knows the wording of findings. To approve a change, copy {@code target/findings.txt} over the
+ * approved file.
+ *
+ * <p>Ids and the names of values are stable. A sentence may change, at a price: consent to a finding without a kind
+ * covers its text, so a run whose plan was approved before the upgrade asks again when it renews that plan.
+ */
+class FindingSentencesTest {
+
+    private static final Path APPROVED = Path.of("src/test/resources/approved/findings.txt");
+    private static final Path ACTUAL = Path.of("target/findings.txt");
+
+    private static final List<FindingCode> CODES = allCodes();
+
+    private static List<FindingCode> allCodes() {
+        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.addIncludeFilter(new AssignableTypeFilter(FindingCode.class));
+        return scanner.findCandidateComponents("io.quiesce").stream()
+                .map(found -> ClassUtils.resolveClassName(found.getBeanClassName(), null))
+                .filter(type -> type != SampleCode.class)
+                .flatMap(type -> Stream.of(type.getEnumConstants()))
+                .map(FindingCode.class::cast)
+                .sorted(Comparator.comparing(FindingCode::id))
+                .toList();
+    }
+
+    private static String line(FindingCode code) {
+        FindingTemplate template = code.template();
+        return "%s(%s): %s".formatted(code.id(), String.join(", ", template.names()), template.sentence());
+    }
+
+    @Test
+    void codesAndSentencesAreTheApprovedOnes() throws IOException {
+        List<String> lines = CODES.stream().map(FindingSentencesTest::line).toList();
+        Files.write(ACTUAL, lines);
+
+        assertThat(ACTUAL).hasSameTextualContentAs(APPROVED);
+    }
+
+    @Test
+    void noTwoCodesShareAnId() {
+        assertThat(CODES).isNotEmpty().extracting(FindingCode::id).doesNotHaveDuplicates();
+    }
+
+    /** An approval covers all that a finding names, so no sentence may drop a value. */
+    @Test
+    void everySentenceUsesAllItsValues() {
+        assertThat(CODES).isNotEmpty().allSatisfy(code -> assertThat(
+                        code.template().names())
+                .allSatisfy(name -> assertThat(code.template().sentence()).containsPattern("\\{" + name + "\\b")));
+    }
+}

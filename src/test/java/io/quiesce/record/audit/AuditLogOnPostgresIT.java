@@ -1,0 +1,19 @@
+package io.quiesce.record.audit;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import io.quiesce.record.transcript.TestRows;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+@Tag(Part.POSTGRESQL)
+final class AuditLogOnPostgresIT extends AuditLogTest {
+
+    @Override
+    DataSource database() {
+        DataSource database = new DriverManagerDataSource(Postgres.empty().url());
+        TestRows.migrate(database, "latest");
+        return database;
+    }
+}

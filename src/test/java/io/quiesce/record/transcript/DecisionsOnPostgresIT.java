@@ -1,0 +1,16 @@
+package io.quiesce.record.transcript;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+@Tag(Part.POSTGRESQL)
+final class DecisionsOnPostgresIT extends DecisionsTest {
+
+    @Override
+    DataSource database() {
+        return new DriverManagerDataSource(Postgres.empty().url());
+    }
+}

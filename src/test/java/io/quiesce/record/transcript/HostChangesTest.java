@@ -1,0 +1,82 @@
+package io.quiesce.record.transcript;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.AuditInMemory;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+class HostChangesTest {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final CommandResult DONE = new Exited(0, Output.of("what the host printed"), Output.EMPTY);
+    private static final CommandResult UNREACHED = new NotStarted(Reason.BROKEN, "no connection");
+
+    private final DataSource database = TestRows.migratedDatabase();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private final Transcript transcript =
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+
+    private void send(Command command, CommandResult result) {
+        transcript
+                .runner(
+                        new ScriptedCommandRunner().when(command.line()).answers(result),
+                        new Origin("run", "work", "Task_Stop", "olga"),
+                        () -> true)
+                .run(new Target("edge", "ed-1"), command);
+    }
+
+    private List<AuditEntry> events() {
+        return AuditInMemory.entries(jdbc);
+    }
+
+    @Test
+    void aChangeIsNamedWithoutItsLineOrItsOutput() {
+        send(Command.read("list", "list", DEADLINE), DONE);
+        send(Command.power("state", "power state", DEADLINE), DONE);
+        send(Command.act("halt", "halt typed-into-a-form", DEADLINE), DONE);
+        send(Command.power("on", "power on", DEADLINE), DONE);
+
+        assertThat(events()).extracting(event -> event.detail("command")).containsExactly("3", "4");
+        assertThat(events().get(0))
+                .extracting(AuditEntry::person, AuditEntry::cluster, AuditEntry::node, AuditEntry::runId)
+                .containsExactly("olga", "edge", "ed-1", "run");
+        assertThat(events().get(0).jsonLine()).contains("halt").doesNotContain("typed", "printed");
+    }
+
+    @Test
+    void collectingAResultIsNoFurtherChangeButASecondStartIs() {
+        Command halt = Command.act("halt", "halt", DEADLINE);
+
+        send(halt, new CommandResult.TimedOut(DEADLINE, Output.EMPTY, Output.EMPTY, -1));
+        send(halt, UNREACHED);
+        send(halt, DONE);
+        send(halt, DONE);
+
+        assertThat(events()).extracting(event -> event.detail("command")).containsExactly("1", "4");
+    }
+
+    @Test
+    void aLongChangeIsOneEventWhileItRuns() {
+        Command join = Command.longAct("join", "join", DEADLINE);
+
+        send(join, DONE);
+        send(join, DONE);
+
+        assertThat(events()).hasSize(1);
+    }
+}

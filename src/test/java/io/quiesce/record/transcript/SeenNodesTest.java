@@ -1,0 +1,76 @@
+package io.quiesce.record.transcript;
+
+import static io.quiesce.record.transcript.TestRows.migratedDatabase;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.SeenNodes.LastSighting;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+class SeenNodesTest {
+
+    private static final Target NODE = new Target("ovs", "m1");
+
+    private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
+    /** The column keeps milliseconds, and would round this time up past the next sighting. */
+    private final SeenNodes seen =
+            new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T03:00:00.0007Z"), ZoneOffset.UTC));
+
+    private void asked(ScriptedCommandRunner node) {
+        CommandRunner watched = seen.watching(node);
+        watched.run(NODE, Command.read("look", "true", Duration.ofSeconds(1)));
+    }
+
+    private List<NodePresence> presence() {
+        return seen.all().stream().map(LastSighting::presence).toList();
+    }
+
+    @Test
+    void aNodeThatAnswersIsOn() {
+        asked(new ScriptedCommandRunner().when("true").prints(""));
+
+        assertThat(presence()).containsExactly(NodePresence.UP);
+    }
+
+    @Test
+    void aSightingThatCannotBeStoredDoesNotFailTheCommand() {
+        jdbc.sql("drop table seen_node").update();
+        CommandRunner watched =
+                seen.watching(new ScriptedCommandRunner().when("true").prints("here"));
+
+        CommandResult result = watched.run(NODE, Command.read("look", "true", Duration.ofSeconds(1)));
+
+        assertThat(result).isInstanceOf(CommandResult.Exited.class);
+    }
+
+    @Test
+    void silenceAloneIsNotOff() {
+        asked(new ScriptedCommandRunner().when("true").prints(""));
+        asked(new ScriptedCommandRunner().when("true").isNotStarted(Reason.REFUSED));
+
+        assertThat(presence()).containsExactly(NodePresence.UNKNOWN);
+    }
+
+    @Test
+    void aNodeThatWasProvedOffStaysOffUntilItAnswers() {
+        seen.saw(NODE, NodePresence.DOWN);
+        asked(new ScriptedCommandRunner().when("true").isNotStarted(Reason.REFUSED));
+        assertThat(presence()).containsExactly(NodePresence.DOWN);
+
+        asked(new ScriptedCommandRunner().when("true").prints(""));
+
+        assertThat(presence()).containsExactly(NodePresence.UP);
+    }
+}

@@ -1,0 +1,22 @@
+package io.quiesce.remote.power;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.remote.power.PowerState.PowerUnknown;
+import io.quiesce.remote.power.Switched.SwitchRefused;
+
+/** Asserts the kind of an answer, and returns its explanation. */
+final class Explanations {
+
+    private Explanations() {}
+
+    static String whyUnknown(PowerState state) {
+        assertThat(state).isInstanceOf(PowerUnknown.class);
+        return ((PowerUnknown) state).why();
+    }
+
+    static String whyRefused(Switched answer) {
+        assertThat(answer).isInstanceOf(SwitchRefused.class);
+        return ((SwitchRefused) answer).why();
+    }
+}

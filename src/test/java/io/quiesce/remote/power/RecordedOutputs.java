@@ -1,0 +1,18 @@
+package io.quiesce.remote.power;
+
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+
+/** The exact recorded output of the real programs. */
+final class RecordedOutputs {
+
+    private RecordedOutputs() {}
+
+    static Exited exited(String name) {
+        int code = Integer.parseInt(PretendedController.recorded(name + ".rc").strip());
+        return new Exited(
+                code,
+                Output.of(PretendedController.recorded(name + ".stdout")),
+                Output.of(PretendedController.recorded(name + ".stderr")));
+    }
+}

@@ -1,0 +1,524 @@
+package io.quiesce.remote.power;
+
+import static io.quiesce.remote.power.Explanations.whyRefused;
+import static io.quiesce.remote.power.Explanations.whyUnknown;
+import static io.quiesce.remote.power.Nodes.N1;
+import static io.quiesce.remote.power.PretendedController.ROOT;
+import static io.quiesce.remote.power.PretendedController.SESSIONS;
+import static io.quiesce.remote.power.PretendedController.SYSTEMS;
+import static io.quiesce.remote.power.PretendedController.recorded;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.RedfishLogin;
+import io.quiesce.inventory.SecretSource;
+import io.quiesce.remote.power.PowerState.Off;
+import io.quiesce.remote.power.PowerState.On;
+import io.quiesce.remote.power.PowerState.PowerUnknown;
+import io.quiesce.remote.power.Switched.NotSent;
+import io.quiesce.remote.power.Switched.SwitchAccepted;
+import io.quiesce.remote.power.Switched.SwitchRefused;
+import io.quiesce.remote.power.Switched.Unclear;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RedfishSwitchTest {
+
+    private static final String WEB01 = "e41e3fe3-08ea-4360-aeb0-511315a5bb8e";
+    private static final String RESET = SYSTEMS + "/1/Actions/ComputerSystem.Reset";
+    private static final Duration PLENTY = Duration.ofSeconds(20);
+    private static final Duration SHORT = Duration.ofSeconds(2);
+
+    private final PretendedController controller = PretendedController.plain();
+    private final CountDownLatch asLongAsItTakes = new CountDownLatch(1);
+
+    @AfterEach
+    void stop() {
+        asLongAsItTakes.countDown();
+        controller.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(RedfishLogin.class)
+    void switchesOnAndOffWithTheTypesThatRedfishKnows(RedfishLogin login) {
+        controller.takesResets("1", "On", "ForceOff", "GracefulShutdown");
+        Power power = new Power(runner(login));
+
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.read(N1)).isEqualTo(new On());
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.read(N1)).isEqualTo(new Off());
+        assertThat(controller.resets).containsExactly("On", "ForceOff");
+        assertThat(controller.sessions).isEmpty();
+    }
+
+    @Test
+    void sendsTheActionWhereARealServiceSaysItIs() {
+        String target = SYSTEMS + "/" + WEB01 + "/Actions/ComputerSystem.Reset";
+        controller
+                .hasSystems(WEB01)
+                .answers(SYSTEMS + "/" + WEB01, recorded("redfish-sushy-system-off.json"))
+                .handles(target, exchange -> exchange.sendResponseHeaders(204, -1));
+
+        assertThat(new Power(runner(redfish(controller.url(), null, RedfishLogin.BASIC), PLENTY)).on(N1))
+                .isEqualTo(new SwitchAccepted());
+        assertThat(controller.asked)
+                .containsExactly("GET " + SYSTEMS, "GET " + SYSTEMS + "/" + WEB01, "POST " + target);
+    }
+
+    @Test
+    void sendsATypeThatIsNotSaidToBeForbidden() {
+        controller.takesResets("1");
+
+        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
+    }
+
+    @Test
+    void sendsNoTypeThatIsNotAllowedAndNamesThoseThatAre() {
+        controller.takesResets("1", "On", "GracefulShutdown", "PushPowerButton");
+
+        assertThat(whyRefused(power().forceOff(N1)))
+                .contains("'ForceOff'", "it allows On, GracefulShutdown, PushPowerButton");
+        assertThat(controller.resets).isEmpty();
+    }
+
+    /** OpenBMC, AMI, Cray and Supermicro announce the types this way. */
+    @Test
+    void readsTheAllowedTypesWhereTheyAreAResourceOfTheirOwn() {
+        String info = SYSTEMS + "/1/ResetActionInfo";
+        controller
+                .takesResets("1")
+                .answers(
+                        SYSTEMS + "/1",
+                        "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"%s\", \"@Redfish.ActionInfo\": \"%s\"}}}"
+                                .formatted(RESET, info))
+                .answers(
+                        info,
+                        "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"GracefulShutdown\"]}]}");
+
+        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(whyRefused(power().forceOff(N1))).contains("'ForceOff'", "it allows On, GracefulShutdown");
+        assertThat(controller.resets).containsExactly("On");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{\"error\": {\"@Message.ExtendedInfo\": [{\"Message\": \"The password must be changed.\"}]}} | The password must be changed.",
+                "{\"@Message.ExtendedInfo\": [{\"MessageId\": \"Base.1.8.InsufficientPrivilege\"}]} | Base.1.8.InsufficientPrivilege",
+                "<html><head><title>No licence</title></head><body>x</body></html> | No licence",
+                "<b>s3cret</b> is wrong | **** is wrong"
+            })
+    void showsWhatTheControllerSaysWhenItForbidsSomething(String body, String shown) {
+        controller.answers(SYSTEMS + "/1", 403, body);
+
+        assertThat(whyUnknown(power().read(N1))).endsWith("forbids this to 'admin' (403): " + shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http://127.0.0.9/redfish/v1/Systems/1/Actions/ComputerSystem.Reset",
+                "/redfish/v1/Systems/2/Actions/ComputerSystem.Reset",
+                "/redfish/v1/Systems/1/../2/Actions/ComputerSystem.Reset",
+                "/redfish/v1/Systems/10/Actions/ComputerSystem.Reset"
+            })
+    void switchesNoOtherSystemThanItsOwn(String target) {
+        controller.answers(
+                SYSTEMS + "/1", "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"" + target + "\"}}}");
+
+        assertThat(whyRefused(power().forceOff(N1))).contains(target, "expected a path below " + SYSTEMS + "/1/");
+        assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1");
+    }
+
+    @Test
+    void saysThatASystemTakesNoReset() {
+        controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"Off\"}");
+
+        assertThat(whyRefused(power().on(N1))).contains("offers no reset");
+    }
+
+    @Test
+    void aWrongPasswordIsARefusal() {
+        controller.takesResets("1");
+        Redfish wrong = withPasswordIn("WRONG", RedfishLogin.BASIC);
+
+        assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1))).contains("refused the login of 'admin' (401)");
+        assertThat(controller.resets).isEmpty();
+    }
+
+    @Test
+    void aMissingPasswordIsNotTried() {
+        Redfish none = withPasswordIn("NONE", RedfishLogin.BASIC);
+
+        assertThat(whyPowerOnIsNotSent(runner(none, PLENTY))).isEqualTo(Reason.LOGIN_REFUSED);
+        assertThat(controller.asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 403, 404, 405, 409, 503})
+    void aResetThatTheControllerRejectsIsARefusal(int status) {
+        controller.takesResets(
+                "1",
+                exchange -> PretendedController.json(
+                        exchange,
+                        status,
+                        """
+                {"error": {"message": "See @Message.ExtendedInfo", "@Message.ExtendedInfo":
+                 [{"MessageId": "iLO.2.14.InvalidOperationForSystemState"}]}}
+                """));
+
+        assertThat(whyRefused(power().on(N1)))
+                .endsWith("answered %d to %s: See @Message.ExtendedInfo iLO.2.14.InvalidOperationForSystemState"
+                        .formatted(status, RESET));
+        assertThat(controller.resets).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {500, 502, 504, 303})
+    void afterAnErrorOfTheControllerNobodyKnowsWhatItDid(int status) {
+        controller.takesResets("1", exchange -> exchange.sendResponseHeaders(status, -1));
+
+        assertThat(power().forceOff(N1)).isInstanceOfSatisfying(Unclear.class, it -> assertThat(it.why())
+                .endsWith("answered %d to %s".formatted(status, RESET)));
+        assertThat(controller.resets).hasSize(1);
+    }
+
+    @Test
+    void followsNoRedirectOfAnAction() {
+        controller
+                .takesResets("1", exchange -> {
+                    exchange.getResponseHeaders().set("Location", RESET + "/");
+                    exchange.sendResponseHeaders(308, -1);
+                })
+                .handles(RESET + "/", exchange -> exchange.sendResponseHeaders(204, -1));
+
+        assertThat(power().on(N1)).isInstanceOf(SwitchRefused.class);
+        assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1", "POST " + RESET);
+    }
+
+    @Test
+    void anActionWhoseConnectionIsCutIsUnclearAndNotRepeated() {
+        controller.takesResets("1", HttpExchange::close);
+
+        assertThat(runner(RedfishLogin.BASIC).run(N1, on())).isInstanceOf(ConnectionLost.class);
+        assertThat(controller.resets).containsExactly("On");
+    }
+
+    @Test
+    void anActionThatIsNotAnsweredInTimeIsUnclearAndNotRepeated() {
+        controller.takesResets("1", this::hang);
+
+        CommandResult result = runner(RedfishLogin.BASIC).run(N1, Command.power("a", "power on", SHORT));
+
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        TimedOut.class, it -> assertThat(it.err().text()).contains("did not answer within"));
+        assertThat(Power.switched(result)).isInstanceOf(Unclear.class);
+        assertThat(controller.resets).containsExactly("On");
+    }
+
+    @Test
+    void waitsForAnActionLongerThanForAQuestion() {
+        controller.takesResets("1", exchange -> {
+            hang(SHORT.multipliedBy(2));
+            exchange.sendResponseHeaders(204, -1);
+        });
+
+        CommandRunner runner = runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT);
+
+        assertThat(runner.run(N1, on())).isEqualTo(PowerWord.ACCEPTED.answer());
+    }
+
+    @Test
+    void aControllerThatDoesNotAnswerTheQuestionBeforeIsSentNoAction() {
+        controller.takesResets("1").handles(SYSTEMS + "/1", this::hang);
+
+        assertThat(whyPowerOnIsNotSent(runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT)))
+                .isEqualTo(Reason.UNREACHABLE);
+
+        controller.handles(SYSTEMS + "/1", HttpExchange::close);
+        assertThat(whyPowerOnIsNotSent(runner(RedfishLogin.BASIC))).isEqualTo(Reason.BROKEN);
+        assertThat(controller.resets).isEmpty();
+    }
+
+    @Test
+    void saysThatNoControllerIsThere() throws IOException {
+        URI closed;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            closed = URI.create("http://127.0.0.1:" + free.getLocalPort());
+        }
+
+        assertThat(whyPowerOnIsNotSent(runner(redfish(closed, "1", RedfishLogin.BASIC), PLENTY)))
+                .isEqualTo(Reason.REFUSED);
+        assertThat(whyPowerOnIsNotSent(
+                        runner(redfish(URI.create("https://bmc.invalid"), "1", RedfishLogin.BASIC), PLENTY)))
+                .isEqualTo(Reason.UNREACHABLE);
+    }
+
+    @Test
+    void anInterruptEndsTheWaitForAnAction() throws InterruptedException {
+        controller.takesResets("1", this::hang);
+        AtomicReference<CommandResult> result = new AtomicReference<>();
+        AtomicReference<Boolean> flag = new AtomicReference<>();
+        Thread caller = new Thread(() -> {
+            result.set(runner(RedfishLogin.SESSION).run(N1, on()));
+            flag.set(Thread.currentThread().isInterrupted());
+        });
+        caller.start();
+        await().atMost(20, SECONDS).until(() -> !controller.resets.isEmpty());
+
+        caller.interrupt();
+        caller.join(20_000);
+
+        assertThat(result.get())
+                .isInstanceOfSatisfying(
+                        TimedOut.class, it -> assertThat(it.err().text()).contains("told to stop"));
+        assertThat(flag.get()).isTrue();
+        assertThat(controller.sessions).as("the session is closed all the same").isEmpty();
+    }
+
+    /** A controller allows only a few sessions at a time. */
+    @Nested
+    class Sessions {
+
+        private Power inSession() {
+            return new Power(runner(RedfishLogin.SESSION));
+        }
+
+        @Test
+        void areOpenedOnceUsedAndClosed() {
+            controller.hasSystems("1").takesResets("1");
+
+            Switched switched = new Power(runner(redfish(controller.url(), null, RedfishLogin.SESSION), PLENTY)).on(N1);
+
+            assertThat(switched).isEqualTo(new SwitchAccepted());
+            assertThat(controller.asked)
+                    .containsExactly(
+                            "GET " + ROOT,
+                            "POST " + SESSIONS,
+                            "GET " + SYSTEMS,
+                            "GET " + SYSTEMS + "/1",
+                            "POST " + RESET,
+                            "DELETE " + SESSIONS + "/1");
+            assertThat(controller.authorizations).isEmpty();
+        }
+
+        /** iDRAC 7 and 8 have their sessions at this path. */
+        @Test
+        void areOpenedWhereTheServiceSaysTheyAre() {
+            String elsewhere = ROOT + "Sessions";
+            controller.hasSessionsAt(elsewhere).takesResets("1");
+
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(controller.asked).contains("POST " + elsewhere, "DELETE " + elsewhere + "/1");
+        }
+
+        @ParameterizedTest
+        @ValueSource(
+                strings = {"http://127.0.0.9/redfish/v1/Sessions", "/elsewhere/Sessions", "/redfish/v1/../Sessions", ""
+                })
+        void areOpenedAtTheUsualPlaceIfTheServiceNamesOneThatIsNotItsOwn(String place) {
+            controller.hasSessionsAt(place).takesResets("1");
+
+            assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
+            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+        }
+
+        @Test
+        void areClosedWhateverHappens() {
+            for (HttpHandler trouble : List.<HttpHandler>of(
+                    HttpExchange::close,
+                    exchange -> exchange.sendResponseHeaders(409, -1),
+                    exchange -> exchange.sendResponseHeaders(500, -1))) {
+                controller.takesResets("1", trouble);
+
+                assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
+                assertThat(controller.sessions).isEmpty();
+            }
+            controller.answers(SYSTEMS + "/1", "{}");
+
+            assertThat(inSession().read(N1)).isInstanceOf(PowerUnknown.class);
+            assertThat(controller.sessions).isEmpty();
+        }
+
+        @Test
+        void areClosedWhereTheBodySaysIfTheHeaderDoesNot() {
+            controller.takesResets("1").handles(SESSIONS, exchange -> {
+                controller.sessions.put(SESSIONS + "/a%20b", "t0ken");
+                exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
+                PretendedController.json(exchange, 201, "{\"@odata.id\": \"" + SESSIONS + "/a%20b\"}");
+            });
+
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(controller.sessions).isEmpty();
+        }
+
+        @Test
+        void sendTheirTokenNowhereElse() {
+            try (PretendedController other = PretendedController.plain()) {
+                controller.takesResets("1").handles(SESSIONS, exchange -> {
+                    controller.sessions.put(SESSIONS + "/1", "t0ken");
+                    exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
+                    exchange.getResponseHeaders().set("Location", other.url() + SESSIONS + "/1");
+                    exchange.sendResponseHeaders(201, -1);
+                });
+
+                assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+                assertThat(other.asked).isEmpty();
+                assertThat(controller.asked).noneMatch(it -> it.startsWith("DELETE"));
+            }
+        }
+
+        @Test
+        void areNotWaitedForWhenTheControllerIsSlowToCloseThem() {
+            controller.takesResets("1").handles(SESSIONS + "/1", RedfishSwitchTest.this::hang);
+
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(controller.asked).endsWith("DELETE " + SESSIONS + "/1");
+        }
+
+        @Test
+        void areRefusedForAWrongPassword() {
+            Redfish wrong = withPasswordIn("WRONG", RedfishLogin.SESSION);
+
+            assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1)))
+                    .contains("refused the login of 'admin' (401)");
+            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+        }
+
+        @Test
+        void areNotUsedWithoutAToken() {
+            controller.handles(SESSIONS, exchange -> exchange.sendResponseHeaders(201, -1));
+            assertThat(whyUnknown(inSession().read(N1))).contains("gave no token");
+        }
+
+        @Test
+        void thatAreRefusedShowWhatTheControllerSaid() {
+            controller.answers(SESSIONS, 503, "{\"error\": {\"message\": \"all seats are taken\"}}");
+            assertThat(whyUnknown(inSession().read(N1))).contains("opened no session", "503", "all seats are taken");
+        }
+
+        @Test
+        void areOpenedWhereTheControllerWantsItsSlash() {
+            controller.takesResets("1").redirects(SESSIONS, SESSIONS + "/");
+            controller.handles(SESSIONS + "/", exchange -> {
+                controller.sessions.put(SESSIONS + "/7", "t0ken");
+                exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
+                exchange.getResponseHeaders().set("Location", SESSIONS + "/7");
+                exchange.sendResponseHeaders(201, -1);
+            });
+
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(controller.sessions).isEmpty();
+        }
+
+        @Test
+        void thatAreNotOpenedInTimeMeanThatNothingWasSent() {
+            controller.takesResets("1").handles(SESSIONS, RedfishSwitchTest.this::hang);
+
+            CommandResult result = runner(redfish(controller.url(), "1", RedfishLogin.SESSION), SHORT)
+                    .run(N1, on());
+
+            assertThat(Power.switched(result)).isInstanceOf(NotSent.class);
+            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+        }
+    }
+
+    private void hang(HttpExchange exchange) {
+        hang(PLENTY.multipliedBy(3));
+    }
+
+    /** Blocks until the test is over, or at most this long. */
+    private void hang(Duration atMost) {
+        try {
+            asLongAsItTakes.await(atMost.toMillis(), MILLISECONDS);
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void anEngineThatMayHaveBeenOvertakenSwitchesNothing() {
+        controller.takesResets("1", "On", "ForceOff");
+        CommandRunner overtaken = new PoweredRunner(
+                new ScriptedCommandRunner(),
+                Nodes.with(redfish(controller.url(), "1", RedfishLogin.BASIC)),
+                new PowerControls(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> false));
+
+        assertThat(new Power(overtaken).on(N1)).isInstanceOf(NotSent.class);
+        assertThat(new Power(overtaken).forceOff(N1)).isInstanceOf(NotSent.class);
+
+        assertThat(controller.resets).isEmpty();
+    }
+
+    private static Command on() {
+        return Command.power("power-on", "power on", PLENTY);
+    }
+
+    private Power power() {
+        return new Power(runner(RedfishLogin.BASIC));
+    }
+
+    private CommandRunner runner(RedfishLogin login) {
+        return runner(redfish(controller.url(), "1", login), PLENTY);
+    }
+
+    private static Redfish redfish(URI url, String system, RedfishLogin login) {
+        return new Redfish(
+                url,
+                "admin",
+                new SecretSource.SecretVariable("BMC"),
+                Optional.ofNullable(system),
+                Optional.empty(),
+                login);
+    }
+
+    /** @param question the timeout of one request */
+    private static CommandRunner runner(Redfish control, Duration question) {
+        return new PoweredRunner(
+                new ScriptedCommandRunner(),
+                Nodes.with(control),
+                Nodes.controls(Map.of("BMC", "s3cret", "WRONG", "wr0ng"), question, question));
+    }
+
+    private Redfish withPasswordIn(String variable, RedfishLogin login) {
+        SecretSource password = new SecretSource.SecretVariable(variable);
+        return new Redfish(controller.url(), "admin", password, Optional.of("1"), Optional.empty(), login);
+    }
+
+    private static Reason whyPowerOnIsNotSent(CommandRunner runner) {
+        CommandResult result = runner.run(N1, on());
+        assertThat(result).isInstanceOf(NotStarted.class);
+        return ((NotStarted) result).reason();
+    }
+}

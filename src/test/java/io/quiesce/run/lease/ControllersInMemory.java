@@ -1,0 +1,64 @@
+package io.quiesce.run.lease;
+
+import io.quiesce.record.transcript.Transcript;
+import java.time.Clock;
+import javax.sql.DataSource;
+import org.camunda.bpm.engine.RepositoryService;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/** The stored state of controllers in a database of its own, together with the leases and the transcript. */
+public final class ControllersInMemory {
+
+    private final DataSource database;
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+
+    ControllersInMemory(DataSource database) {
+        this.database = database;
+        jdbc = JdbcClient.create(database);
+        transcript = PlansInMemory.transcript(database, Clock.systemUTC());
+    }
+
+    public ControllersInMemory() {
+        this(PlansInMemory.database());
+    }
+
+    public Controllers controllers() {
+        return new Controllers(jdbc, transcript);
+    }
+
+    public Transcript transcript() {
+        return transcript;
+    }
+
+    public Leases leases() {
+        DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
+        return new Leases(jdbc, transcript, noEngine.getBeanProvider(RepositoryService.class));
+    }
+
+    public NodeBoots boots() {
+        return new NodeBoots(jdbc, transcript);
+    }
+
+    public NodeMachines machines() {
+        return new NodeMachines(jdbc, Clock.systemUTC(), transcript);
+    }
+
+    public Plans plans() {
+        return new Plans(jdbc, Clock.systemUTC(), transcript);
+    }
+
+    public MachineLocks locks() {
+        return new MachineLocks(jdbc, new DataSourceTransactionManager(database), leases(), transcript);
+    }
+
+    /** Gives a run the lease on this cluster. */
+    public void hold(String cluster) {
+        jdbc.sql("insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)"
+                        + " values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+                .params(cluster, cluster, "run of " + cluster)
+                .update();
+    }
+}

@@ -1,0 +1,19 @@
+package io.quiesce.run.lease;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+@Tag(Part.POSTGRESQL)
+class ControllersOnPostgresIT extends ControllersTest {
+
+    @Override
+    Controllers empty() {
+        DataSource database = new DriverManagerDataSource(Postgres.empty().url());
+        Flyway.configure().dataSource(database).load().migrate();
+        return new ControllersInMemory(database).controllers();
+    }
+}

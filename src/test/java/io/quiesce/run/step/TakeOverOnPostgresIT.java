@@ -1,0 +1,9 @@
+package io.quiesce.run.step;
+
+import io.quiesce.OnPostgres;
+import io.quiesce.Part;
+import org.junit.jupiter.api.Tag;
+
+@OnPostgres
+@Tag(Part.POSTGRESQL)
+final class TakeOverOnPostgresIT extends TakeOverIT {}

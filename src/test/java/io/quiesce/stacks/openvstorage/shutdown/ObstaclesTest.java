@@ -1,0 +1,187 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.at;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.machine;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.read;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.unreachable;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.stacks.openvstorage.arakoon.Quorum;
+import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.node.Fixtures;
+import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.stacks.openvstorage.vms.DomainState;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeDependencies;
+import io.quiesce.stacks.openvstorage.volumes.VolumeDependencies.GuestDisk;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The server e1 is to go. It owns the volume vp1/a, and e2 owns vp1/b. */
+class ObstaclesTest {
+
+    private static final QuorumVerdict ALLOWED = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 3)), Set.of());
+    private static final Map<String, String> ADDRESSES = Map.of("e1", "10.0.0.1", "e2", "10.0.0.2", "m1", "10.0.0.3");
+    private static final Map<String, String> VOLUMES = Map.of("e1", "a", "e2", "b", "m1", "c");
+    private static final GuestDisk DISK_ON_E1 = new GuestDisk("web", "web.raw", Optional.of("vp1/a"));
+    private static final Finding WEB_BLOCKS = blocks("e1", ServerCode.GUEST_USES_VOLUMES, "web", "e2", "e1", "web.raw");
+
+    private final SurveyBuilder survey = new SurveyBuilder();
+
+    ObstaclesTest() {
+        ADDRESSES.keySet().forEach(node -> report(node, List.of(), List.of(), List.of()));
+    }
+
+    private void report(String node, List<GuestDisk> disks, List<EdgeClient> clients, List<String> metadataServers) {
+        Volume own = volume("vp1", VOLUMES.get(node), "vp1id-" + node, VolumeState.PRESENT, "OK_SYNC");
+        VolumeDependencies dependencies = new VolumeDependencies(
+                disks,
+                metadataServers.isEmpty() ? Map.of() : Map.of(own.key(), metadataServers),
+                Set.of(ADDRESSES.get(node)));
+        survey.volumes.put(
+                at(node),
+                read(new VolumeReport(
+                        Set.of("vp1"), List.of(own), List.of(), clients, Set.of(), Map.of(), dependencies)));
+    }
+
+    private void guest(String node, GuestDisk disk, DomainState state) {
+        report(node, List.of(disk), List.of(), List.of());
+        survey.machines(node, machine(disk.guest(), state));
+    }
+
+    private void client(String portal, String address, String volume) {
+        report(portal, List.of(), List.of(new EdgeClient("vp1", address, volume)), List.of());
+    }
+
+    private List<Finding> obstacles(String... ownedBefore) {
+        return Obstacles.of(survey.build(), at("e1"), ALLOWED, Set.of(ownedBefore)).stream()
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .toList();
+    }
+
+    private void assertWarnsOf(ServerCode code) {
+        assertThat(obstacles())
+                .extracting(Finding::severity, Finding::code)
+                .containsExactly(tuple(FindingSeverity.NEEDS_CONSENT, code.id()));
+    }
+
+    @Test
+    void aGuestElsewhereBlocksUntilItIsShutOff() {
+        guest("e2", DISK_ON_E1, DomainState.RUNNING);
+        assertThat(obstacles()).containsExactly(WEB_BLOCKS);
+
+        guest("e2", DISK_ON_E1, DomainState.PAUSED);
+        assertThat(obstacles()).containsExactly(WEB_BLOCKS);
+
+        guest("e2", DISK_ON_E1, DomainState.SHUT_OFF);
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aGuestWhoseStateIsUnknownBlocks() {
+        guest("e2", DISK_ON_E1, DomainState.SHUT_OFF);
+        survey.machines.put(at("e2"), unreachable());
+
+        assertThat(obstacles()).containsExactly(WEB_BLOCKS);
+    }
+
+    @Test
+    void theServersOwnGuestsAndThoseOnOtherVolumesAreNoObstacle() {
+        guest("e1", DISK_ON_E1, DomainState.RUNNING);
+        guest("m1", new GuestDisk("db", "db.raw", Optional.of("vp1/b")), DomainState.RUNNING);
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void anUnidentifiedDiskNeedsConsent() {
+        guest("e2", new GuestDisk("web", "web.raw", Optional.empty()), DomainState.RUNNING);
+
+        assertWarnsOf(ServerCode.GUEST_MAY_USE_VOLUMES);
+    }
+
+    @Test
+    void aClientOnAnotherNodeBlocksWhereverItConnects() {
+        Finding blocked = blocks("e1", ServerCode.NODE_USES_STORAGE, "e2", "e1", "vp1/a");
+        for (List<String> way :
+                List.of(List.of("e1", "10.0.0.2"), List.of("m1", "10.0.0.2"), List.of("e2", "127.0.0.1"))) {
+            client(way.get(0), way.get(1), "a");
+            assertThat(obstacles()).as("%s", way).containsExactly(blocked);
+            report(way.get(0), List.of(), List.of(), List.of());
+        }
+    }
+
+    @Test
+    void anNfsClientOnAnotherNodeBlocks() {
+        survey.machines.put(at("e1"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.2")))));
+
+        assertThat(obstacles()).containsExactly(blocks("e1", ServerCode.NODE_USES_STORAGE, "e2", "e1", "NFS"));
+    }
+
+    @Test
+    void clientsOnTheServerAndClientsOfOtherVolumesAreNoObstacle() {
+        client("e1", "127.0.0.1", "a");
+        client("e2", "10.0.0.1", "a");
+        client("m1", "10.0.0.2", "b");
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void anOutsideClientThatComesThroughAnotherNodeNeedsConsent() {
+        client("m1", "192.0.2.7", "a");
+
+        assertWarnsOf(ServerCode.OUTSIDE_CLIENT_USES_VOLUME);
+    }
+
+    @Test
+    void aMasterMetadataServerNeedsConsentAndASlaveDoesNot() {
+        report("e2", List.of(), List.of(), List.of("10.0.0.2", "10.0.0.1"));
+        report("e1", List.of(), List.of(), List.of("10.0.0.1"));
+        assertThat(obstacles()).isEmpty();
+
+        report("e2", List.of(), List.of(), List.of("10.0.0.1", "10.0.0.3"));
+        assertWarnsOf(ServerCode.METADATA_FAILS_OVER);
+    }
+
+    @Test
+    void consentToAFailoverDoesNotCoverTheLossOfTheSlave() {
+        report("e2", List.of(), List.of(), List.of("10.0.0.1", "10.0.0.3"));
+        Finding accepted = obstacles().get(0);
+
+        survey.volumes.put(at("m1"), read(Fixtures.fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
+
+        assertWarnsOf(ServerCode.METADATA_WITHOUT_SLAVE);
+        assertThat(accepted.covers(obstacles().get(0))).isFalse();
+    }
+
+    @Test
+    void theAnswerIsTheSameOnceTheServerIsDown() {
+        survey.readings.put(at("e1"), unreachable());
+        survey.volumes.remove(at("e1"));
+        survey.volumes("m2", volume("vp1", "a", "", VolumeState.OWNER_DOWN));
+        assertThat(obstacles("vp1/a")).isEmpty();
+
+        guest("e2", DISK_ON_E1, DomainState.RUNNING);
+        assertThat(obstacles("vp1/a")).containsExactly(WEB_BLOCKS);
+    }
+
+    @Test
+    void aVolumeThatHasMovedAwayIsNoLongerTheServers() {
+        guest("e2", new GuestDisk("web", "web.raw", Optional.of("vp1/b")), DomainState.RUNNING);
+
+        assertThat(obstacles("vp1/b")).isEmpty();
+    }
+}

@@ -1,0 +1,419 @@
+package io.quiesce.stacks.openvstorage.shutdown;
+
+import static io.quiesce.core.facts.Finding.blocks;
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.core.facts.Finding.needsConsent;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.at;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.fault;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.machine;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.read;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.unreachable;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.stacks.openvstorage.node.Fixtures;
+import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.ReleaseEra;
+import io.quiesce.stacks.openvstorage.node.ServiceUnit;
+import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
+import io.quiesce.stacks.openvstorage.vms.DomainState;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
+import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeDependencies;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SurveyFindingsTest {
+
+    private final SurveyBuilder survey = new SurveyBuilder();
+
+    private List<Finding> findings() {
+        return SurveyFindings.of(survey.build());
+    }
+
+    private void says(FindingSeverity severity, String subject, FindingCode code, Object... values) {
+        assertThat(findings())
+                .singleElement()
+                .usingRecursiveComparison()
+                .ignoringFields("kind")
+                .isEqualTo(Finding.of(severity, subject, code, values));
+    }
+
+    @Test
+    void aHealthyClusterGivesNone() {
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerBlocks() {
+        survey.readings.put(at("e1"), unreachable());
+
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.NODE_UNREAD, "nothing was sent: no route");
+    }
+
+    @Test
+    void aNodeThatIsProvedOffOnlyNeedsConsentAndIsLeftOutOfThePlan() {
+        survey.readings.put(at("e1"), unreachable());
+        survey.off.add(at("e1"));
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.OFF_ALREADY);
+        ShutdownPlan plan = ShutdownPlan.of(survey.build(), false);
+        assertThat(plan.unknown()).isEmpty();
+        assertThat(plan.extras()).extracting(NodeToPowerOff::node).containsExactly("e2");
+    }
+
+    @Test
+    void aNodeThatWasForgottenBlocks() {
+        survey.nodes.remove("b2");
+
+        says(FindingSeverity.BLOCKS, "b2", ShutdownCode.NOT_PROBED);
+    }
+
+    @Test
+    void anUnknownReleaseBlocks() {
+        survey.nodes.get("m1").era = ReleaseEra.UNKNOWN;
+
+        says(FindingSeverity.BLOCKS, "m1", ShutdownCode.UNKNOWN_RELEASE);
+    }
+
+    @Test
+    void aReleaseThatKeepsItsConfigurationInEtcdBlocks() {
+        survey.nodes.get("m1").services("ovs-etcd-config").era = ReleaseEra.UNKNOWN;
+
+        says(FindingSeverity.BLOCKS, "m1", ShutdownCode.ETCD_RELEASE);
+    }
+
+    @Test
+    void aRoleThatDiffersFromTheInventoryNeedsConsent() {
+        survey.nodes.get("e1").role(OpenVStorage.MASTER);
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.OTHER_ROLE, "extra", "master", "ovs.json");
+    }
+
+    @Test
+    void anUnknownRoleBlocks() {
+        survey.nodes.get("e1").role = Optional.empty();
+
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.UNKNOWN_ROLE, "ovs.json");
+    }
+
+    @Test
+    void aClusterWithoutAMasterBlocks() {
+        List.of("m1", "m2", "m3").forEach(m -> survey.nodes.get(m).role(OpenVStorage.EXTRA));
+
+        assertThat(findings()).hasSize(4).first().isEqualTo(blocks("ovs", ShutdownCode.NO_MASTER));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "PMSUSPENDED", "CRASHED", "IDLE", "NO_STATE"})
+    void aMachineThatCannotHearNeedsConsent(DomainState state) {
+        survey.machines("e1", machine("db", state));
+
+        assertThat(findings()).contains(needsConsent("e1", ShutdownCode.VM_CANNOT_BE_ASKED, "db", state.word()));
+    }
+
+    @Test
+    void runningMachinesAreCountedWithTheWarningThatTheyMayBeDeaf() {
+        survey.machines("e1", machine("a", DomainState.RUNNING), machine("b", DomainState.SHUT_OFF));
+        survey.machines("m1", machine("c", DomainState.RUNNING));
+
+        says(FindingSeverity.INFORMS, "ovs", ShutdownCode.VMS_RUN, 2);
+    }
+
+    @Test
+    void aMachineThatWasSavedToDiskNeedsConsent() {
+        survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true));
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VM_SAVED_TO_DISK, "db");
+    }
+
+    @Test
+    void aDeadLibvirtBlocks() {
+        survey.machines.put(at("e1"), unreachable());
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.VMS_UNREAD, "nothing was sent: no route");
+    }
+
+    @Test
+    void aMissingLibvirtInforms() {
+        survey.machines.put(at("e1"), read(new MachineListing(false, List.of(), new Reading.Read<>(Set.of()))));
+        says(FindingSeverity.INFORMS, "e1", ShutdownCode.NO_VIRSH);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HALTED", "ERROR", "UNREACHABLE", "OWNER_DOWN"})
+    void aVolumeThatCannotBeFlushedNeedsConsent(VolumeState state) {
+        survey.volumes("m1", volume("vp1", "a", "vp1id-m1", state));
+
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", VPoolCode.CANNOT_BE_FLUSHED, "a", state.word());
+    }
+
+    @Test
+    void aVolumeOfAnAbsentOwnerNeedsConsent() {
+        survey.volumes("m1", volume("vp1", "a", "vp1id-m9", VolumeState.NOT_LOCAL));
+
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", VPoolCode.CANNOT_BE_FLUSHED, "a", "unowned");
+    }
+
+    @Test
+    void aVolumeThatASilentNodeMayOwnIsNotSaidToHaveNoOwner() {
+        survey.readings.put(at("e1"), unreachable());
+        survey.volumes.remove(at("e1"));
+        survey.volumes("m1", volume("vp1", "a", "vp1id-e1", VolumeState.NOT_LOCAL));
+
+        assertThat(findings())
+                .filteredOn(finding -> finding.subject().equals("vp1"))
+                .singleElement()
+                .isEqualTo(needsConsent("vp1", VPoolCode.OWNER_IS_SILENT, "a", "e1")
+                        .ofKind("not flushed, unowned"));
+    }
+
+    @Test
+    void manyVolumesAreOneFinding() {
+        List<Volume> many = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) {
+            many.add(volume("vp1", "v" + i, "vp1id-m1", VolumeState.HALTED));
+        }
+        survey.volumes("m1", many.toArray(Volume[]::new));
+
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
+            assertThat(finding.subject()).isEqualTo("vp1");
+            assertThat(finding.code()).isEqualTo(VPoolCode.CANNOT_BE_FLUSHED.id());
+            assertThat(finding.values().get("volumes")).hasSize(1000).contains("v0", "v500", "v999");
+        });
+    }
+
+    @Test
+    void aVolumedriverThatIsDownNeedsConsent() {
+        survey.volumes.put(at("m1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
+
+        says(FindingSeverity.NEEDS_CONSENT, "m1", VPoolCode.POOL_FAULT, "vp1", "volumedriver-down", "why");
+    }
+
+    @Test
+    void aVPoolThatNobodyCanListNeedsConsent() {
+        survey.volumes.clear();
+        survey.volumes.put(at("m1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
+
+        assertThat(findings()).extracting(Finding::subject).containsExactlyInAnyOrder("m1", "vp1");
+        assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.NEEDS_CONSENT);
+    }
+
+    @Test
+    void volumesThatCouldNotBeListedNeedConsent() {
+        survey.volumes.put(at("e1"), unreachable());
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", VPoolCode.NODE_UNLISTED, "nothing was sent: no route");
+    }
+
+    @Test
+    void remoteEdgeAndNfsClientsNeedConsent() {
+        // 127.0.0.1 is a guest on the node itself
+        List<EdgeClient> clients =
+                List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));
+        VolumeReport used = new VolumeReport(
+                Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of(), VolumeDependencies.NONE);
+        survey.volumes.put(at("e1"), read(used));
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
+
+        assertThat(findings())
+                .contains(
+                        needsConsent("e1", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.7 (vp1/a)")
+                                .ofKind("clients [10.0.0.7]"),
+                        needsConsent("e2", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.9 (NFS)")
+                                .ofKind("clients [10.0.0.9]"));
+    }
+
+    @Test
+    void unknownNfsClientsNeedConsent() {
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), unreachable())));
+        says(FindingSeverity.NEEDS_CONSENT, "e2", VPoolCode.NFS_UNREAD, "nothing was sent: no route");
+    }
+
+    @Test
+    void aVolumedriverTooOldToListItsClientsInforms() {
+        VolumeReport old = new VolumeReport(
+                Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of(), VolumeDependencies.NONE);
+        survey.volumes.put(at("e1"), read(old));
+        survey.volumes.put(at("m1"), read(old));
+        says(FindingSeverity.INFORMS, "vp1", VPoolCode.TOO_OLD_TO_LIST_CLIENTS);
+    }
+
+    @Test
+    void leftoversAndLaggingLogsInform() {
+        Volume volume = volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT, "DEGRADED", "quiesce-1-x");
+        survey.volumes("m1", volume);
+
+        assertThat(findings())
+                .containsExactlyInAnyOrder(
+                        informs("vp1", VPoolCode.OLD_SNAPSHOTS, "a: quiesce-1-x"),
+                        informs("vp1", VPoolCode.DTL_LAGS, "a DEGRADED"));
+    }
+
+    @Test
+    void servicesThatAreDownInform() {
+        survey.nodes.get("m1").services.add(new ServiceUnit("ovs-workers", "stop/waiting", 0));
+
+        says(FindingSeverity.INFORMS, "m1", ShutdownCode.SERVICES_DOWN, "ovs-workers (stop/waiting)");
+    }
+
+    /** No step would probe that vPool's volumes, and the nodes would power off with unflushed writes. */
+    @Test
+    void aVPoolThatTheInventoryLacksNeedsConsent() {
+        survey.nodes.get("e1").services("ovs-volumedriver_vp3");
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VPOOL_NOT_IN_INVENTORY, "vp3");
+    }
+
+    @Test
+    void aVPoolThatIsNotMountedInforms() {
+        survey.nodes.get("m1").vpools = Map.of("vp1", MountStatus.STALE, "vp2", MountStatus.NOT_MOUNTED);
+        survey.nodes.get("b1").vpools = Map.of("vp1", MountStatus.NOT_MOUNTED);
+
+        assertThat(findings())
+                .containsExactlyInAnyOrder(
+                        informs("m1", ShutdownCode.VPOOL_STALE, "vp1"),
+                        informs("m1", ShutdownCode.VPOOL_NOT_MOUNTED, "vp2"));
+    }
+
+    @Test
+    void anArakoonClusterWithoutAMasterNeedsConsent() {
+        List.of("m1", "m2", "m3")
+                .forEach(m -> survey.arakoon.put(
+                        at(m), read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m1")))));
+
+        says(
+                FindingSeverity.NEEDS_CONSENT,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_WITHOUT_MASTER,
+                List.of(
+                        "m1 seeks a master (Wait_for_promises)",
+                        "m2 seeks a master (Wait_for_promises)",
+                        "m3 seeks a master (Wait_for_promises)"));
+    }
+
+    @Test
+    void severalMembersThatLeadNeedConsent() {
+        survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.LEADS, "voldrv", Fixtures.FOLLOWS)));
+
+        says(
+                FindingSeverity.NEEDS_CONSENT,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_WITHOUT_MASTER,
+                List.of(
+                        "m1 is one of several that lead: m1, m2",
+                        "m2 is one of several that lead: m1, m2",
+                        "m3 is one of several that lead: m1, m2"));
+    }
+
+    @Test
+    void oneMemberThatCatchesUpInforms() {
+        survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.CATCHES_UP, "voldrv", Fixtures.FOLLOWS)));
+
+        says(
+                FindingSeverity.INFORMS,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_OUT_OF_STEP,
+                "m2 still catches up with the master (Slave_discovered_other_master)");
+    }
+
+    @Test
+    void anArakoonThatWasNotReadNeedsConsent() {
+        survey.arakoon.put(at("m2"), unreachable());
+
+        says(FindingSeverity.NEEDS_CONSENT, "m2", ShutdownCode.ARAKOON_UNREAD, "nothing was sent: no route");
+    }
+
+    @Test
+    void rabbitMqOnlyInforms() {
+        Set<String> nodes = Set.of("rabbit@m1", "rabbit@m2");
+        rabbit(new RabbitState.Down("nodedown"), ShutdownCode.RABBITMQ_DOWN, "nodedown");
+        rabbit(new RabbitState.BrokerStopped("waits"), ShutdownCode.RABBITMQ_STOPPED, "waits");
+        rabbit(new RabbitState.NotAllowed("Only root"), ShutdownCode.RABBITMQ_NOT_ALLOWED, "Only root");
+        rabbit(
+                new RabbitState.Answering(nodes, nodes, Set.of(), Map.of("rabbit@m1", Set.of("rabbit@m2")), List.of()),
+                ShutdownCode.RABBITMQ_PARTITIONED,
+                "{rabbit@m1=[rabbit@m2]}");
+        rabbit(
+                new RabbitState.Answering(nodes, Set.of("rabbit@m1"), Set.of(), Map.of(), List.of()),
+                ShutdownCode.RABBITMQ_MISSES_NODES,
+                "rabbit@m2");
+        rabbit(
+                new RabbitState.Answering(nodes, nodes, Set.of(), Map.of(), List.of("disk")),
+                ShutdownCode.RABBITMQ_ALARM,
+                "disk");
+
+        survey.rabbit.put(at("m1"), unreachable());
+        says(FindingSeverity.INFORMS, "m1", ShutdownCode.RABBITMQ_UNREAD, "nothing was sent: no route");
+    }
+
+    private void rabbit(RabbitState state, FindingCode code, String value) {
+        survey.rabbit.put(at("m1"), read(state));
+        says(FindingSeverity.INFORMS, "m1", code, value);
+    }
+
+    @Test
+    void aRootDiskThatIsNearlyFullInforms() {
+        survey.nodes.get("e1").rootFree = 10;
+        assertThat(findings()).isEmpty();
+
+        survey.nodes.get("e1").rootFree = 9;
+        says(FindingSeverity.INFORMS, "e1", ShutdownCode.LITTLE_SPACE, 9);
+    }
+
+    @Test
+    void theGravestComesFirst() {
+        survey.nodes.get("e1").rootFree = 1;
+        survey.off.add(at("e1"));
+        survey.readings.put(new Target("ovs", "m3"), unreachable());
+
+        assertThat(findings())
+                .extracting(Finding::severity)
+                .containsExactly(FindingSeverity.BLOCKS, FindingSeverity.NEEDS_CONSENT, FindingSeverity.INFORMS);
+    }
+
+    /** Addresses from the kernel are written in full, while people shorten them. */
+    @Test
+    void ownIpv6AddressesAreNoClientsFromElsewhere() {
+        Set<String> clients = Set.of("0:0:0:0:0:0:0:1", "2001:db8:0:0:0:0:0:7", "2001:db8:0:0:0:0:0:9");
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(clients))));
+        Survey s = survey.build();
+        List<Node> nodes = s.cluster().nodes().stream()
+                .map(n -> new Node(n.name(), "2001:DB8::7", n.port(), n.roles(), n.ssh()))
+                .toList();
+        Cluster cluster =
+                new Cluster("ovs", OpenVStorage.STACK, nodes, s.cluster().vpools());
+        Survey overIpv6 = new Survey(
+                cluster,
+                s.nodes(),
+                s.volumes(),
+                s.machines(),
+                s.arakoon(),
+                s.rabbit(),
+                s.daemons(),
+                s.disks(),
+                s.off());
+
+        assertThat(SurveyFindings.of(overIpv6)).singleElement().satisfies(f -> assertThat(f.kind())
+                .isEqualTo("clients [2001:db8:0:0:0:0:0:9]"));
+    }
+}

@@ -1,0 +1,139 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import static io.quiesce.run.step.FailureAssert.assertThatFailure;
+import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushAnswers;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class PlannedFlushTest {
+
+    private static final ShutdownPlan PLAN = plan(
+            List.of(
+                    new PoolToFlush("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
+                    new PoolToFlush("e2", "vp1", "/c", "vp1e2", List.of("c", "d"))),
+            Map.of());
+
+    private static final Map<Target, String> SECOND_IS_SILENT = Map.of(new Target("ovs", "e2"), "no answer");
+
+    private static ShutdownPlan plan(List<PoolToFlush> pools, Map<String, String> disks) {
+        return new ShutdownPlan(
+                "ovs", "", List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks, List.of());
+    }
+
+    private static Volume volume(String id, VolumeState state) {
+        OptionalLong unknown = OptionalLong.empty();
+        return new Volume("vp1", id, Optional.of("vp1e1"), state, "", unknown, unknown, List.of(), Optional.empty());
+    }
+
+    private static VolumeSample sample(Map<String, String> holders, Volume... volumes) {
+        Map<String, Target> targets = new TreeMap<>();
+        holders.forEach((volume, node) -> targets.put("vp1/" + volume, new Target("ovs", node)));
+        return new VolumeSample(List.of(volumes), targets, Map.of(), Set.of(), SECOND_IS_SILENT);
+    }
+
+    @Test
+    void onlyTheVolumesOfASilentNodeAreShownAsUnknown() {
+        VolumeSample sample = sample(
+                Map.of("a", "e1", "b", "e1"),
+                volume("a", VolumeState.FLUSHED),
+                volume("b", VolumeState.PENDING),
+                volume("c", VolumeState.UNOWNED),
+                volume("d", VolumeState.OWNER_DOWN));
+
+        assertThat(PlannedFlush.rows(PLAN, sample, Set.of()))
+                .extracting(DrainRow::what, DrainRow::node, DrainRow::state)
+                .containsExactly(
+                        tuple("vp1/b", "e1", "on its way to the backend"),
+                        tuple("vp1/c", "e2", "not known: its node does not answer"),
+                        tuple("vp1/d", "e2", "not known: its node does not answer"));
+        assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
+                .isEqualTo("The nodes that answer go on with their flush: 1 volume is not in the backend yet.");
+    }
+
+    @Test
+    void aRowNamesTheDiskAndSaysHowMuchMayBeLeftOfIt() {
+        ShutdownPlan plan = plan(List.of(), Map.of("vp1/a", "root.raw of web01"));
+        Volume large = new Volume(
+                "vp1",
+                "a",
+                Optional.of("vp1e1"),
+                VolumeState.PENDING,
+                "",
+                OptionalLong.of(1L << 40),
+                OptionalLong.of(700 << 20),
+                List.of(),
+                Optional.empty());
+
+        assertThat(PlannedFlush.rows(
+                        plan, sample(Map.of("a", "e1", "b", "e1"), large, volume("b", VolumeState.PENDING)), Set.of()))
+                .containsExactly(
+                        DrainRow.ofDisk(
+                                "vp1/a",
+                                "e1",
+                                "on its way to the backend",
+                                "root.raw of web01",
+                                OptionalLong.of(700 << 20)),
+                        DrainRow.ofDisk("vp1/b", "e1", "on its way to the backend", "", OptionalLong.empty()));
+    }
+
+    @Test
+    void aVolumeThatAnotherNodeHasTakenOverIsKnown() {
+        VolumeSample sample = sample(
+                Map.of("a", "e1", "b", "e1", "c", "e1", "d", "e1"),
+                volume("a", VolumeState.FLUSHED),
+                volume("b", VolumeState.FLUSHED),
+                volume("c", VolumeState.FLUSHED),
+                volume("d", VolumeState.FLUSHED));
+
+        assertThat(PlannedFlush.rows(PLAN, sample, Set.of())).isEmpty();
+        assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
+                .isEqualTo("All volumes of the nodes that answer are in the backend.");
+    }
+
+    @Test
+    void whatPeopleLeftOutIsNotWaitedFor() {
+        VolumeSample sample = sample(Map.of("a", "e1"), volume("a", VolumeState.FLUSHED));
+
+        assertThat(PlannedFlush.rows(PLAN, sample, Set.of("e2"))).isEmpty();
+        assertThat(PlannedFlush.rows(PLAN, sample, Set.of("vp1/c")))
+                .extracting(DrainRow::what)
+                .containsExactly("vp1/d");
+    }
+
+    @Test
+    void leavingOutASilentNodeLeavesOutItsVolumes() {
+        VolumeSample sample = sample(Map.of("a", "e1", "c", "e1"), volume("d", VolumeState.OWNER_DOWN));
+
+        assertThat(PlannedFlush.leftOut(PLAN, sample, List.of("e2"))).containsExactly("e2", "vp1/d");
+        assertThat(PlannedFlush.leftOut(PLAN, sample, List.of("vp1/a"))).containsExactly("vp1/a");
+    }
+
+    /** The owner may go down between the flush and the deletion. */
+    @Test
+    void anUndeletedSnapshotIsNotCalledAFailedFlush() {
+        Volume left = volume("a", VolumeState.OWNER_DOWN);
+
+        FlushAnswers answers = new FlushAnswers(PLAN, sample(Map.of("a", "e1"), left), Set.of(), Set.of());
+        Failure failure = FlushSentences.undeleted("step", answers, List.of(left));
+
+        assertThatFailure(failure).hasReason(SNAPSHOTS_LEFT).mentions("vp1/a", "e1");
+        assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");
+    }
+}

@@ -1,0 +1,146 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.record.transcript.decisions.Answer;
+import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.ForceToConfirm;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepServices;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.PlanFixtures;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/** The nodes e1 and e2 both run guests with the names vm0 to vm101. */
+class DestroyVirtualMachinesTest {
+
+    private static final String RUN = "run of ovs";
+
+    private final DataSource database = PlansInMemory.database();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
+    private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
+    private final ControllersInMemory locks = new ControllersInMemory();
+    private final ApprovedPlan approved = new ApprovedPlan(
+            locks.leases(),
+            plans,
+            PlanFixtures.engineWith(() -> plans.of(RUN).orElseThrow().hash()),
+            (run, given) -> PlanFixtures.NOTHING_DRAWN);
+    private final OpenChanges openChanges = new OpenChanges(
+            jdbc,
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()),
+            Clock.systemUTC(),
+            new Inventory(List.of()));
+    private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
+
+    @BeforeEach
+    void approveAShutdown() {
+        locks.hold("ovs");
+        List<NodeToPowerOff> extras = List.of(new NodeToPowerOff("e1", "id-1"), new NodeToPowerOff("e2", "id-2"));
+        ShutdownPlan plan = new ShutdownPlan(
+                "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
+                List.of());
+        approved.keep(
+                RUN,
+                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
+                new PlanFixtures.Look(SurveyedShutdown.class),
+                new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
+        plans.approve(RUN, "olga");
+
+        String guest = "@domain 0\n|vm%1$d\n|Name: vm%1$d\n|State: running\n|Autostart: disable\n|Managed save: no\n";
+        nodes.when(".*list --all.*")
+                .prints(IntStream.rangeClosed(0, 101)
+                        .mapToObj(guest::formatted)
+                        .collect(Collectors.joining("", "@nfs 0\n@list 0\n", "@end 0\n")));
+        nodes.when(".*v destroy .*").prints("destroyed\n");
+    }
+
+    @Test
+    void destroysTheListedGuestsButNeitherALaterOneNorANamesakeOnAnotherNode() {
+        Set<String> listed = IntStream.range(0, 101).mapToObj(i -> "e1/vm" + i).collect(Collectors.toSet());
+        force(listed, Optional.of("arno"));
+
+        assertThat(destroy()).isEqualTo(Outcome.done());
+
+        assertThat(destroyed()).containsExactlyInAnyOrderElementsOf(listed);
+        assertThat(openChanges.of("ovs"))
+                .map(change -> change.node() + "/" + change.name())
+                .containsExactlyInAnyOrderElementsOf(listed);
+    }
+
+    @Test
+    void anEmptyListCoversNoGuest() {
+        force(Set.of(), Optional.of("arno"));
+
+        assertThat(destroy()).isEqualTo(Outcome.done());
+
+        assertThat(destroyed()).isEmpty();
+    }
+
+    @Test
+    void refusesWithoutASecondPerson() {
+        force(Set.of("e1/vm0"), Optional.empty());
+
+        assertThatThrownBy(this::destroy).isInstanceOf(StepRefused.class);
+
+        assertThat(nodes.asked()).isEmpty();
+    }
+
+    private void force(Set<String> guests, Optional<String> confirmedBy) {
+        AnsweredTask task = new AnsweredTask(RUN, RUN, "first", "Task_DecideLongVmDrain", Question.LONG_WAIT);
+        DecisionScope scope = new DecisionScope("sampleVirtualMachines", guests);
+        decisions.record(new Answer(task, "olga", "destroy", "", "{}", scope, Optional.of("destroy")));
+        ForceToConfirm toConfirm = new ForceToConfirm(jdbc);
+        toConfirm.assign(RUN, RUN, "second");
+        toConfirm.close(RUN, "second", confirmedBy);
+    }
+
+    private Outcome destroy() {
+        GuestsOfPlan guests = new GuestsOfPlan(decisions, new SpareNodes(), new ChangesInEffect(openChanges));
+        StepServices services =
+                new StepServices(locks.leases(), null, approved, null, new FanOut(Runnable::run, 1), null);
+        return new DestroyVirtualMachines(decisions, guests)
+                .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
+    }
+
+    /** Returns the guests that got a change, each as {@code node/name}. */
+    private List<String> destroyed() {
+        return nodes.asked().stream()
+                .filter(asked -> asked.command().kind().isAct())
+                .map(asked ->
+                        asked.target().node() + "/" + asked.command().id().replaceAll("^vm-destroy-|-[0-9a-f]{8}$", ""))
+                .toList();
+    }
+}

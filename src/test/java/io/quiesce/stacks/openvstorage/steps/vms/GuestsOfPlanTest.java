@@ -1,0 +1,61 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.record.transcript.decisions.Answer;
+import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.steps.SpareNodes;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+class GuestsOfPlanTest {
+
+    @ParameterizedTest
+    @CsvSource({"askVirtualMachinesToStop, false", "runCommand, true", "beginFlush, true"})
+    void onlyASkipAtAStepForGuestsExemptsTheGuestsOfANode(String skippedStep, boolean isAsked) {
+        Decisions decisions =
+                TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        AnsweredTask task = new AnsweredTask("run", "run", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        DecisionScope scope = new DecisionScope(skippedStep, Set.of("e1"));
+        decisions.record(new Answer(task, "olga", "skip", "", "{}", scope, Optional.empty()));
+        List<NodeToPowerOff> extras = List.of(new NodeToPowerOff("e1", "id"));
+        ShutdownPlan plan = new ShutdownPlan(
+                "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
+                List.of());
+        ScriptedCommandRunner hosts = new ScriptedCommandRunner();
+        hosts.when(".*virsh.*").losesTheLine();
+
+        new GuestsOfPlan(decisions, new SpareNodes(), null)
+                .read(
+                        plan,
+                        new StepContext(
+                                "run",
+                                "work",
+                                "Task_Stop",
+                                "olga",
+                                Map.of(),
+                                0,
+                                Instant.EPOCH,
+                                hosts,
+                                ServicesForSteps.BARE));
+
+        assertThat(!hosts.lines("e1").isEmpty()).isEqualTo(isAsked);
+    }
+}

@@ -1,0 +1,31 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BeforeRebootTest {
+
+    private final Cvm cvm = Cvm.ofFour().left("vx2");
+
+    @Test
+    void warnsWhileVcsRunsOnANodeWithFencing() {
+        cvm.node("vx2").ports.put("b", Set.of(2));
+
+        assertThat(BeforeReboot.warning(cvm.member("vx2")))
+                .contains(
+                        "Before vx2 is rebooted or switched off, close its GAB ports (open: f, h), or another node may"
+                                + " panic. 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+    }
+
+    @Test
+    void saysNothingWithoutFencingOrWhenAllIsClosed() {
+        assertThat(BeforeReboot.warning(cvm.member("vx2"))).isEmpty();
+
+        cvm.node("vx2").ports.put("b", Set.of(2));
+        Set.of("f", "h").forEach(cvm.node("vx2").ports::remove);
+        assertThat(BeforeReboot.warning(cvm.member("vx2"))).isEmpty();
+    }
+}

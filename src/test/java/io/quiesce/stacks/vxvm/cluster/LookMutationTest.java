@@ -1,0 +1,105 @@
+package io.quiesce.stacks.vxvm.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.vxvm.Mutations;
+import io.quiesce.stacks.vxvm.Samples;
+import io.quiesce.stacks.vxvm.probes.MemberProbe;
+import io.quiesce.stacks.vxvm.probes.MemberProbeTest;
+import io.quiesce.stacks.vxvm.probes.OpenVolumes;
+import io.quiesce.stacks.vxvm.probes.OpenVolumesTest;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damages the whole output of a probe, including headers and exit codes. */
+class LookMutationTest {
+
+    private static final Target N1 = new Target("cvm", "n1");
+    private static final CfsStatus CFS = CfsCluster.read(Samples.lines(Samples.CFS_BLOCKS));
+
+    /** Parses each damaged answer. Every readable one must pass the assertions of {@code permitted}. */
+    private static <T> void hold(String whole, Function<Exited, Reading<T>> look, Consumer<T> permitted) {
+        int read = 0;
+        List<String> texts = Mutations.some(whole, 1_500);
+        for (String text : texts) {
+            try {
+                Reading<T> reading = look.apply(new Exited(0, Output.of(text), Output.EMPTY));
+                if (reading instanceof Reading.Read<T> known) {
+                    permitted.accept(known.value());
+                    read++;
+                }
+            } catch (Unreadable unreadable) {
+                // refused
+            } catch (RuntimeException | AssertionError wrong) {
+                throw new AssertionError("of this answer:\n" + text, wrong);
+            }
+        }
+        assertThat(texts).hasSize(1_500);
+        assertThat(read).as("answers that could be read").isBetween(1, 1_000);
+    }
+
+    private static Reading<Openness> openness(Exited exited) {
+        return new OpenVolumes(always(exited)).read(N1);
+    }
+
+    private static CommandRunner always(Exited exited) {
+        return new ScriptedCommandRunner().when(".*").answers(exited);
+    }
+
+    @Test
+    void anOpenVolumeNeverReadsAsClosed() {
+        hold(OpenVolumesTest.member().text(), LookMutationTest::openness, openness -> {
+            assertThat(openness.allClosed()).isFalse();
+            assertThat(openness.open()).isNotEmpty();
+            assertThat(openness.open())
+                    .allSatisfy(volume ->
+                            assertThat(openness.holders().get(volume.key())).isNotEmpty());
+        });
+    }
+
+    /** The parser accepts cfscluster output that is cut between two nodes. The probe as a whole must refuse it. */
+    @ParameterizedTest
+    @ValueSource(strings = {Samples.CFS_TABLE, Samples.CFS_BLOCKS})
+    void aNodeOnWhichCvmRunsNeverReadsAsStoppedOrMissing(String whole) {
+        Mutations.hold(
+                whole,
+                lines -> new MemberProbe(MemberProbeTest.member()
+                                .part("cfs", String.join("\n", lines))
+                                .runner())
+                        .read(N1)
+                        .asOptional()
+                        .flatMap(Member::cfs)
+                        .orElseThrow(),
+                (text, read) -> {
+                    assertThat(read.configured()).isTrue();
+                    assertThat(read.entries()).containsExactlyInAnyOrderElementsOf(CFS.entries());
+                });
+    }
+
+    @Test
+    void aMemberInTroubleNeverReadsAsOneInOrder() {
+        hold(MemberProbeTest.member().text(), exited -> new MemberProbe(always(exited)).read(N1), member -> {
+            assertThat(member.membership().isMember()).isTrue();
+            assertThat(member.actor()).isNotEqualTo(Actor.NONE);
+            if (member.mode().configd()) {
+                assertThat(member.groups()).isNotEmpty();
+                assertThat(member.volumes()).anyMatch(SharedVolume::open).anyMatch(SharedVolume::needsRecovery);
+            }
+            member.vcs().ifPresent(vcs -> assertThat(vcs.groups()).hasSize(2));
+            assertThat(member.cfs()).isEqualTo(member.vcs().map(vcs -> CFS));
+        });
+    }
+}

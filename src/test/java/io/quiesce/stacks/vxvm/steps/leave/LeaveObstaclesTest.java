@@ -1,0 +1,77 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import static io.quiesce.stacks.vxvm.steps.Leaving.membership;
+import static io.quiesce.stacks.vxvm.steps.Leaving.read;
+import static io.quiesce.stacks.vxvm.steps.Leaving.silent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.steps.Leaving;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LeaveObstaclesTest {
+
+    private static final Reading<Membership> QUIET = read(membership(MembershipState.MEMBER));
+    private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
+
+    private static List<String> obstacles(BeforeLeave before) {
+        return LeaveObstacles.of(Leaving.plan(), before);
+    }
+
+    private static List<String> obstacles(Reading<Membership> own) {
+        return obstacles(new BeforeLeave(own, Optional.empty(), read(Leaving.CLOSED), false, List.of()));
+    }
+
+    private static List<String> open(Reading<Openness> openness, boolean forced, DrainRow... notAgreed) {
+        return obstacles(new BeforeLeave(QUIET, Optional.empty(), openness, forced, List.of(notAgreed)));
+    }
+
+    private static List<String> withGroups(Reading<Vcs> groups) {
+        return obstacles(new BeforeLeave(QUIET, Optional.of(groups), read(Leaving.CLOSED), false, List.of()));
+    }
+
+    @Test
+    void nothingSpeaksAgainstItInAQuietClusterWhoseVolumesAreClosed() {
+        assertThat(obstacles(QUIET)).isEmpty();
+        assertThat(withGroups(read(Leaving.vcs("cvm", false, "CVMCluster", "ONLINE"))))
+                .isEmpty();
+    }
+
+    @Test
+    void anUnansweredProbeIsAnObstacle() {
+        assertThat(obstacles(Leaving.<Membership>silent())).containsExactly("vx3 could not be asked: no route");
+
+        assertThat(withGroups(silent())).containsExactly("VCS could not be asked: no route");
+        assertThat(open(silent(), true)).containsExactly("whether all volumes are closed could not be read: no route");
+    }
+
+    @Test
+    void anotherReconfigurationIsAnObstacle() {
+        Reading<Membership> unquiet = read(membership(MembershipState.MEMBER, 1));
+
+        assertThat(obstacles(unquiet)).containsExactly("another reconfiguration is running, as seen from vx3");
+    }
+
+    @Test
+    void aFrozenGroupWouldTakeTheRequestAndDoNothing() {
+        assertThat(withGroups(read(Leaving.vcs("cvm", true, "CVMCluster", "ONLINE"))))
+                .containsExactly("the service group cvm is frozen, so VCS would not take it offline");
+    }
+
+    @Test
+    void anOpenVolumeIsAnObstacleUnlessTwoPeopleAgreed() {
+        Reading<Openness> mounted = read(Leaving.mounted(Leaving.DATA));
+
+        assertThat(open(mounted, false)).containsExactly("shared volumes are open or mounted");
+        assertThat(open(mounted, true)).isEmpty();
+        assertThat(open(mounted, true, ORACLE))
+                .containsExactly("oradg/oravol was opened again: pid 4242 (oracle) (process)");
+    }
+}

@@ -1,0 +1,78 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.stacks.vxvm.volumes.Holder;
+import io.quiesce.stacks.vxvm.volumes.HolderKind;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
+
+class HeldVolumesTest {
+
+    private static final Holder MOUNT = new Holder(HolderKind.MOUNT, "/oradata");
+    private static final Holder ORACLE = new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)");
+
+    private static Openness held(Map<String, List<Holder>> holders) {
+        return new Openness(1, List.of(), List.of(), holders);
+    }
+
+    @Test
+    void aRowSaysWhoHoldsWhichVolumeOnWhichNodeAndWhatItIs() {
+        assertThat(HeldVolumes.users("vx-3", held(Map.of("oradg/oravol", List.of(ORACLE)))))
+                .containsExactly(DrainRow.ofUser(
+                        "pid 4242 (oracle, user oracle)", "vx-3", "oradg/oravol", "process", "program"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = HolderKind.class,
+            mode = Mode.EXCLUDE,
+            names = {"MOUNT", "CHECKPOINT"})
+    void aHolderThatTheRunCannotRemoveCountsAsAUser(HolderKind kind) {
+        assertThat(HeldVolumes.users("vx-3", held(Map.of("oradg/oravol", List.of(new Holder(kind, "x"))))))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = HolderKind.class,
+            names = {"MOUNT", "CHECKPOINT"})
+    void aMountOrCheckpointIsAHolderButNotAUser(HolderKind kind) {
+        Openness openness = held(Map.of("oradg/oravol", List.of(new Holder(kind, "/oradata"))));
+
+        assertThat(HeldVolumes.users("vx-3", openness)).isEmpty();
+        assertThat(HeldVolumes.all("vx-3", openness)).hasSize(1);
+    }
+
+    @Test
+    void listsAHolderOncePerVolumeSortedByVolume() {
+        Openness openness = held(Map.of("webdg/logvol", List.of(ORACLE), "oradg/archvol", List.of(MOUNT, ORACLE)));
+
+        assertThat(HeldVolumes.users("vx-3", openness))
+                .extracting(DrainRow::state)
+                .containsExactly("oradg/archvol", "webdg/logvol");
+        assertThat(HeldVolumes.all("vx-3", openness))
+                .extracting(DrainRow::what)
+                .containsExactly(MOUNT.name(), ORACLE.name(), ORACLE.name());
+    }
+
+    @Test
+    void aSentenceNamesFiveAtMostAndCountsTheOthers() {
+        assertThat(HeldVolumes.summary(rows(2))).isEqualTo("dg/vol0: pid 0 (process); dg/vol1: pid 1 (process)");
+        assertThat(HeldVolumes.summary(rows(5))).endsWith("dg/vol4: pid 4 (process)");
+        assertThat(HeldVolumes.summary(rows(7))).endsWith("dg/vol4: pid 4 (process); and 2 more");
+    }
+
+    private static List<DrainRow> rows(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(no -> new DrainRow("pid " + no, "vx-3", "dg/vol" + no, "process"))
+                .toList();
+    }
+}

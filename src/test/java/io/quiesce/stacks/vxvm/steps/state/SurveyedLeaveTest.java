@@ -1,0 +1,42 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SurveyedLeaveTest {
+
+    private final LeavePlan plan = Cvm.ofFour().plan();
+
+    @Test
+    void aPlanOfAnEarlierReleaseKeepsItsHashAndRebootsNothing() {
+        String stored = Json.write(Map.of("plan", plan, "findings", List.of()));
+
+        SurveyedLeave leave = Json.read("a plan", stored, SurveyedLeave.class);
+
+        assertThat(leave.hash()).isEqualTo(plan.hash());
+        assertThat(leave.acts()).isEqualTo(plan.acts());
+    }
+
+    @Test
+    void aRebootHasAnotherHashAndJoinsAfterTheDrawnSteps() {
+        SurveyedLeave reboot = new SurveyedLeave(plan, List.of(), true, LeaveRecord.EMPTY);
+        List<PlannedAct> acts = reboot.acts();
+
+        assertThat(reboot.hash()).isNotEqualTo(plan.hash());
+        assertThat(acts.subList(acts.size() - reboot.actsAfterReboot(), acts.size()))
+                .extracting(PlannedAct::what)
+                .containsExactly(
+                        "wait until no recovery is in progress",
+                        "join the cluster: VCS brings the group cvm online",
+                        "bring the service group mnt_sg online",
+                        "switch the service group app_sg back from vx1.lab",
+                        "wait until no volume is resynchronising");
+    }
+}

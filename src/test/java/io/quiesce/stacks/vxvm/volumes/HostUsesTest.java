@@ -1,0 +1,131 @@
+package io.quiesce.stacks.vxvm.volumes;
+
+import static io.quiesce.stacks.vxvm.Samples.lines;
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.assertUnreadable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.stacks.vxvm.Samples;
+import io.quiesce.stacks.vxvm.volumes.HostUses.Export;
+import io.quiesce.stacks.vxvm.volumes.HostUses.Loop;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The tables of the host: mounts, exports, swap, loop devices, open files. */
+class HostUsesTest {
+
+    /** SELinux adds seclabel, which mount would refuse. The mount lock is not restored. */
+    @Test
+    void theOptionsOfAMountAreThoseThatMountTakes() {
+        for (String shown :
+                List.of("rw,seclabel,cluster,mntlock=\"VCS\"", "mntlock=key,rw,cluster", "seclabel,rw,cluster")) {
+            MountTable table = MountTable.read(List.of("/dev/vx/dsk/dg/vol /data vxfs " + shown + " 0 0"));
+
+            assertThat(table.rows().get(0).mount("").options()).isEqualTo("rw,cluster");
+        }
+    }
+
+    @Test
+    void readsMountsOfVolumes() {
+        MountTable table = MountTable.read(lines(Samples.MOUNTS));
+
+        assertThat(table.rows()).hasSize(5);
+        assertThat(table.rows().get(3).point()).isEqualTo("/data/monday 100%");
+        assertThat(table.rows().get(3).checkpoint()).isEqualTo("monday");
+        assertThat(table.rows()).filteredOn(row -> row.volume().isPresent()).hasSize(3);
+    }
+
+    @Test
+    void findsTheMountOfAPathByWholeFolderNames() {
+        MountTable table = MountTable.read(lines(Samples.MOUNTS));
+
+        assertThat(table.mountOf("/data/monday 100%/x").orElseThrow().checkpoint())
+                .isEqualTo("monday");
+        assertThat(table.mountOf("/data/mondays").orElseThrow().point()).isEqualTo("/data");
+        assertThat(table.mountOf("/database").orElseThrow().point()).isEqualTo("/");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "rw,mntlock=VCS,cluster; true; VCS",
+                "rw,mntlock=\"a,b\"; true; a,b",
+                "mntlock; true; ''",
+                "rw,nomntlock=x; false; ''",
+                "rw; false; ''"
+            })
+    void readsTheLockOfAMount(String options, boolean locked, String key) {
+        String row = "/dev/vx/dsk/dg/vol /x vxfs " + options + " 0 0";
+
+        ClusterMount mount = MountTable.read(List.of(row)).rows().get(0).mount("");
+
+        assertThat(mount.lock()).isEqualTo(locked);
+        assertThat(mount.lockKey()).isEqualTo(key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/dev/vx/dsk/dg1 /x vxfs rw 0 0",
+                "/dev/vx/rdsk/dg1/vol /x vxfs rw 0 0",
+                "/dev/wx/dsk/dg1/vol /x vxfs rw,cluster 0 0",
+                "/dev/vx/dsk/dg1/vol /x vxfs rw",
+                "cat: /proc/mounts: Input/output error"
+            })
+    void refusesAnUnknownMount(String row) {
+        assertUnreadable(() -> MountTable.read(List.of(row))).hasMessageContaining(row);
+    }
+
+    @Test
+    void noMountAtAllIsUnreadable() {
+        assertUnreadable(() -> MountTable.read(List.of()));
+    }
+
+    @Test
+    void readsExports() {
+        assertThat(HostUses.exports(lines(Samples.EXPORTS)))
+                .containsExactly(new Export("/data/public", false), new Export("/home", true));
+    }
+
+    @Test
+    void readsSwap() {
+        assertThat(HostUses.swaps(lines(Samples.SWAPS))).containsExactly("/dev/sda2", "/data/swap file");
+        assertUnreadable(() -> HostUses.swaps(List.of()));
+    }
+
+    @Test
+    void readsLoopDevices() {
+        assertThat(HostUses.loops(lines(Samples.LOOPS)))
+                .containsExactly(new Loop("/dev/loop0", "/home/image.iso"), new Loop("/dev/loop1", "/data/image.img"));
+        assertThat(HostUses.loops(List.of("/dev/loop2: [0045]:7 (/data/gone (deleted))")))
+                .containsExactly(new Loop("/dev/loop2", "/data/gone"));
+    }
+
+    @Test
+    void readsProcessesWithTheirFiles() {
+        List<OpenFiles.HoldingProcess> processes = OpenFiles.read(lines(Samples.FILES));
+
+        assertThat(processes)
+                .extracting(OpenFiles.HoldingProcess::name)
+                .containsExactly("pid 4242 (oracle, user oracle)", "pid 4300 (bash, user root)");
+        assertThat(processes.get(0).files()).containsExactly("/data", "/data/system01.dbf");
+        assertThat(OpenFiles.read(List.of("p1", "n/x")).get(0).name()).isEqualTo("pid 1 (?, user not known)");
+        assertThat(OpenFiles.read(List.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1\np2\nn/x",
+                "n/x",
+                "p1",
+                "p1\nn/x\nlsof: status error on /data: Input/output error",
+                "lsof: illegal option character: F"
+            })
+    void refusesHalfAProcess(String text) {
+        assertUnreadable(() -> OpenFiles.read(lines(text)));
+    }
+}

@@ -1,0 +1,147 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.RunMemosInMemory;
+import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.record.transcript.decisions.Answer;
+import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepServices;
+import io.quiesce.steps.planning.AnyPlan;
+import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.DrawnActs;
+import io.quiesce.steps.planning.PlanFixtures;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.survey.SurveyedDiagram;
+import io.quiesce.steps.switching.PowerWait;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * An approved run without an engine, with the collaborators of the stack-independent steps. Its cluster has the nodes
+ * p1 and p2, and the applications db and web.
+ */
+public final class ApprovedRun {
+
+    public static final String CLUSTER = "test-plain";
+
+    /** The run id that {@link ControllersInMemory#hold} uses. */
+    public static final String ID = "run of " + CLUSTER;
+
+    private static final Surveyed PLAN = new SurveyedDiagram(CLUSTER, false, List.of());
+
+    public final ScriptedCommandRunner hosts = new ScriptedCommandRunner();
+    public final ControllersInMemory kept = new ControllersInMemory();
+    public final FanOut fanOut = new FanOut(Runnable::run, 1);
+    public final DrainSettings settings =
+            new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
+    public final Inventory inventory = inventory();
+    public final Decisions decisions =
+            TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+    public final ChosenNodes nodes = new ChosenNodes(decisions);
+    public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+    public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
+    public final OwnControllers controllers = new OwnControllers(
+            new BmcProbe(kept.controllers(), inventory, fanOut),
+            kept.controllers(),
+            inventory,
+            kept.leases(),
+            kept.transcript());
+    public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
+    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings);
+    public final AnyPlan plans = plans();
+
+    private String lastFailed = "";
+
+    public ApprovedRun() {
+        kept.hold(CLUSTER);
+    }
+
+    /** No host is skipped, so the diagram is never read. */
+    public SkippedHosts skippedHosts() {
+        ReadOnlyRuns none = new ReadOnlyRuns(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        return new SkippedHosts(decisions, null, kept.transcript(), records, none);
+    }
+
+    private static Inventory inventory() {
+        Cluster known = PlanFixtures.cluster(CLUSTER);
+        return new Inventory(List.of(new Cluster(
+                CLUSTER, known.stack(), known.nodes(), List.of(), List.of(application("db"), application("web")))));
+    }
+
+    private static Application application(String name) {
+        return new Application(name, name + " running", name + " halt", name + " start");
+    }
+
+    private AnyPlan plans() {
+        Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+        all.keep(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
+        all.approve(ID, "olga");
+
+        DrawnActs none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
+        ApprovedPlan approved = new ApprovedPlan(kept.leases(), all, PlanFixtures.engineWith(PLAN::hash), none);
+        return new AnyPlan(all, approved, none, Map.of("look", new PlanFixtures.Look(SurveyedDiagram.class)));
+    }
+
+    /** A step that is for all nodes of the cluster. */
+    public StepContext context(Instant since) {
+        Origin origin = new Origin(ID, "work", "Task_Step", "olga");
+        CommandRunner runner = kept.transcript().runner(hosts, origin, () -> true);
+        return new StepContext(
+                ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner, services(Clock.systemUTC()));
+    }
+
+    public StepServices services(Clock clock) {
+        return ServicesForSteps.of(kept.leases(), inventory, kept.transcript(), clock);
+    }
+
+    public RunScope scope() {
+        return RunScope.of(context(Instant.now()));
+    }
+
+    public Outcome.Failed fails(Step step) {
+        lastFailed = Step.beanOf(step.getClass());
+        return (Outcome.Failed) step.run(context(Instant.now()));
+    }
+
+    /** Records a person's decision to skip a failure of the step that failed last. */
+    public void skip(Failure failure) {
+        decide("skip", failure);
+    }
+
+    void decide(String choice, Failure failure) {
+        AnsweredTask task = new AnsweredTask(ID, ID, "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        DecisionScope scope = new DecisionScope(lastFailed, Set.copyOf(failure.objects()));
+        decisions.record(new Answer(task, "olga", choice, "as the test says", "{}", scope, Optional.empty()));
+    }
+}

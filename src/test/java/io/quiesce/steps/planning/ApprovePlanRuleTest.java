@@ -1,0 +1,40 @@
+package io.quiesce.steps.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.run.lease.MachinesInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.steps.support.LeaveOut;
+import java.time.Clock;
+import org.junit.jupiter.api.Test;
+
+class ApprovePlanRuleTest {
+
+    private static final String RUN = "run";
+
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+    private final ApprovePlanRule rule = new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()));
+
+    private void planWithFinding(String kind) {
+        plans.keep(
+                RUN,
+                "ovs",
+                "hash",
+                """
+                {"findings": [{"severity": "NEEDS_CONSENT", "subject": "e1", "text": "It is left out.", "kind": "%s"}]}"""
+                        .formatted(kind),
+                "look");
+    }
+
+    @Test
+    void onlyApprovingUnflushedVolumesNeedsASecondPerson() {
+        planWithFinding(LeaveOut.NOT_FLUSHED);
+
+        assertThat(rule.needsSecondPerson(RUN, "approve")).contains("The plan leaves volumes unflushed.");
+        assertThat(rule.needsSecondPerson(RUN, "reject")).isEmpty();
+
+        planWithFinding("left out");
+        assertThat(rule.needsSecondPerson(RUN, "approve")).isEmpty();
+    }
+}

@@ -1,0 +1,169 @@
+package io.quiesce.steps.planning;
+
+import static io.quiesce.run.step.FailureAssert.assertThatRefusal;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.SampleCode;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.record.transcript.RunMemosInMemory;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.steps.planning.PlanFixtures.StopPlan;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ApprovedPlanTest {
+
+    private static final String RUN = "run of ovs";
+    private static final PlanSurvey LOOK = new PlanFixtures.Look(StopPlan.class);
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+    private final ApprovedPlan approved = new ApprovedPlan(
+            kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), (run, given) -> this.drawn);
+
+    /** The acts that the diagram itself defines. */
+    private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
+
+    /** Stands for the run's process variable. */
+    private String planHash = "";
+
+    @BeforeEach
+    void holdACluster() {
+        kept.hold("ovs");
+    }
+
+    @Test
+    void returnsThePlanOnlyWithTheApprovedHash() {
+        StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", SampleCode.TEXT, "It is down.")));
+
+        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        plans.approve(RUN, "olga");
+
+        assertThat(approved.of(RUN, StopPlan.class)).isEqualTo(plan);
+        planHash = "another";
+        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+    }
+
+    @Test
+    void theFingerprintCoversTheChecksAndIsUnchangedWithoutThem() {
+        StopPlan plan = new StopPlan("web", List.of());
+        CheckResults results =
+                new CheckResults(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), Clock.systemUTC());
+        PlanChecks checks = new PlanChecks(plans, results);
+        String plain = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        assertThat(checks.complete(RUN)).isEmpty();
+
+        results.keep(RUN, List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")));
+        planHash = checks.complete(RUN).orElseThrow().hash();
+        assertThat(checks.complete(RUN).orElseThrow().hash())
+                .isEqualTo(planHash)
+                .isNotEqualTo(plain);
+        plans.approve(RUN, "olga");
+        assertThat(approved.of(RUN, StopPlan.class).findings())
+                .extracting(Finding::code)
+                .containsExactly("check.warning");
+
+        String altered = plans.of(RUN).orElseThrow().body().replace("sda", "sdb");
+        plans.keep(RUN, "ovs", planHash, altered, "look");
+        plans.approve(RUN, "olga");
+        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+    }
+
+    private static PlanView view(String title, PlanRow... steps) {
+        return new PlanView(title, "a test", "olga", "30 min", null, null, List.of(steps), List.of(), null, null);
+    }
+
+    private static DrawnRow row(String line, String after) {
+        return new DrawnRow("x/Task_Tell", "Tell others", List.of("e1", "m1"), "1", line, "Sure? yes", true, after);
+    }
+
+    @Test
+    void tellsWhatAnEditorHasAddedBesideTheStepsOfItsStack() {
+        drawn = new DrawnPlan(
+                List.of(row("tell ‹who, from 'Look'›", "Approve plan")),
+                List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
+        StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", SampleCode.TEXT, "It is up.")));
+
+        ShownPlan shown = approved.keep(
+                RUN, plan, LOOK, view("stop web", new PlanRow(1, "e1", null, "stop web", StepKind.change, null)));
+
+        assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
+        assertThat(shown.view().at("/steps/1").toString())
+                .isEqualTo("{\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
+                        + " (after: Approve plan; forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
+        assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
+        assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).hasSize(2);
+    }
+
+    @Test
+    void theApprovalCoversWhatAnEditorHasAdded() {
+        drawn = new DrawnPlan(
+                List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
+        StopPlan plan = new StopPlan("web", List.of());
+        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        plans.approve(RUN, "olga");
+
+        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
+        drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), drawn.findings());
+        assertThat(approved.keep(RUN, plan, LOOK, view("stop web")).hash()).isNotEqualTo(planHash);
+    }
+
+    @Test
+    void numbersTheStepsOfADiagramThatAloneSaysWhatIsDone() {
+        drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), List.of());
+
+        assertThat(approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"))
+                        .view()
+                        .at("/steps/0")
+                        .toString())
+                .startsWith("{\"order\":1,")
+                .doesNotContain("after:");
+    }
+
+    @Test
+    void readsAPlanStoredByAnEarlierRelease() {
+        planHash = "hash of web";
+        plans.keep(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
+        plans.approve(RUN, "olga");
+
+        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
+    }
+
+    @Test
+    void saysHowManyActsTheFormDoesNotShow() {
+        drawn = new DrawnPlan(Collections.nCopies(203, row("tell all", "")), List.of());
+
+        ShownPlan shown = approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"));
+
+        assertThat(shown.view().at("/steps/200/what").asText())
+                .isEqualTo(
+                        "Not shown here, but covered by the approval: 3 more rows. The whole plan is at /runs/%s/plan",
+                        RUN);
+    }
+
+    /** Somebody has edited the row in the database. */
+    @Test
+    void namesTheFingerprintOfAnAlteredPlan() {
+        planHash = "hash of web";
+        plans.keep(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
+        plans.approve(RUN, "olga");
+
+        assertThatRefusal(() -> approved.of(RUN, StopPlan.class))
+                .hasReason(PLAN_ALTERED)
+                .mentions("hash of db", "hash of web");
+    }
+}

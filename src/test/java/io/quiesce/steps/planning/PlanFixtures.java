@@ -1,0 +1,111 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.Stacks;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.steps.support.RunScope;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+
+/** The parts that tests of plans need, without an engine. */
+public final class PlanFixtures {
+
+    /** Has a master n1, an extra n2 and a backend n3. */
+    public static final Cluster TEST_OVS = cluster("test-ovs");
+
+    public static final DrawnPlan NOTHING_DRAWN = new DrawnPlan(List.of(), List.of());
+
+    static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+
+    private PlanFixtures() {}
+
+    /** A survey that only names the type of its plan. Its bean would be called {@code look}. */
+    public record Look(Class<? extends Surveyed> plan) implements PlanSurvey {
+        @Override
+        public Outcome run(StepContext context) {
+            return Outcome.done();
+        }
+    }
+
+    record StopPlan(String machine, List<Finding> findings) implements Surveyed {
+        @Override
+        public String cluster() {
+            return "ovs";
+        }
+
+        @Override
+        public String hash() {
+            return "hash of " + machine;
+        }
+
+        @Override
+        public List<PlannedAct> acts() {
+            return List.of(new PlannedAct("e1", "stop " + machine));
+        }
+    }
+
+    public static Cluster cluster(String name) {
+        return InventoryFile.read(Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
+                .require(name);
+    }
+
+    public static DrawnAct act(String name, String bean, Map<String, String> inputs) {
+        return act(name, bean, inputs, Placement.ALWAYS);
+    }
+
+    static DrawnAct act(String name, String bean, Map<String, String> inputs, Placement placement) {
+        return act(name, bean, inputs, placement, ScriptFiles.NONE);
+    }
+
+    public static DrawnAct act(
+            String name, String bean, Map<String, String> inputs, Placement placement, ScriptFiles scripts) {
+        StepDescription step = STEPS.find(bean).orElseThrow();
+        return new DrawnAct(
+                "x",
+                List.of("Task_" + name),
+                name,
+                step,
+                inputs,
+                placement,
+                DrawnAct.Stage.LATER,
+                List.of(),
+                scripts,
+                Map.of());
+    }
+
+    public static RunScope whole(Cluster cluster) {
+        return scope(cluster, Map.of());
+    }
+
+    public static RunScope scope(Cluster cluster, Map<String, String> settings) {
+        return new RunScope(
+                new Lease(cluster.name(), "run", "runbook", "olga", "a test", settings, Instant.EPOCH), cluster);
+    }
+
+    /** Returns an engine that knows only the process variable {@code planHash}. */
+    public static ObjectProvider<RuntimeService> engineWith(Supplier<String> planHash) {
+        Object runtime = Proxy.newProxyInstance(
+                RuntimeService.class.getClassLoader(),
+                new Class<?>[] {RuntimeService.class},
+                (proxy, method, arguments) -> planHash.get());
+        return new StaticListableBeanFactory(Map.of("runtime", runtime)).getBeanProvider(RuntimeService.class);
+    }
+}

@@ -1,0 +1,99 @@
+package io.quiesce.steps.planning;
+
+import static io.quiesce.core.facts.Finding.needsConsent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.SampleCode;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.ShownFinding;
+import io.quiesce.steps.planning.PlanFixtures.StopPlan;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A plan that waits for approval across an upgrade from a release whose findings had no codes. */
+class PlanWithoutCodesTest {
+
+    private static final String RUN = "run of ovs";
+    private static final String HASH = "0ec618f44c459f87ae578013d81b5df9b92545418e01b883e67eb88ca1ca4dc4";
+    private static final String BODY =
+            """
+            {"machine":"web","findings":[
+            {"severity":"NEEDS_CONSENT","subject":"e1","text":"It is full.","kind":null},
+            {"severity":"NEEDS_CONSENT","subject":"e2","text":"It is 6 s late.","kind":"clock"}],"drawn":[],
+            "shownSha256":"76dd727dbb4b5f8f25b248197472cf29339129409f81acf637c75c00cef3f644"}""";
+
+    private static final Finding FULL = needsConsent("e1", SampleCode.TEXT, "It is full.");
+    private static final Finding LATE =
+            needsConsent("e2", SampleCode.TEXT, "It is 6 s late.").ofKind("clock");
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+    private final ApprovedPlan approved = new ApprovedPlan(
+            kept.leases(), plans, PlanFixtures.engineWith(() -> HASH), (run, given) -> PlanFixtures.NOTHING_DRAWN);
+
+    @BeforeEach
+    void storeThePlan() {
+        kept.hold("ovs");
+        plans.keep(RUN, "ovs", HASH, BODY, "look");
+    }
+
+    private static List<PlanChange> changesTo(Finding... now) {
+        return PlanChanges.between(PlanBody.wholePlan(BODY, StopPlan.class), new StopPlan("web", List.of(now)));
+    }
+
+    private ShownPlan planAgain() {
+        List<ShownFinding> shown = List.of(ShownFinding.of(FULL), ShownFinding.of(LATE));
+        PlanView view = new PlanView("stop web", "a test", "olga", "30 min", null, null, List.of(), shown, null, null);
+        return approved.keep(
+                RUN, new StopPlan("web", List.of(FULL, LATE)), new PlanFixtures.Look(StopPlan.class), view);
+    }
+
+    @Test
+    void canBeApprovedAndCarriedOut() {
+        plans.approve(RUN, "olga");
+
+        assertThat(approved.of(RUN, StopPlan.class).findings()).hasSize(2).allSatisfy(finding -> {
+            assertThat(finding.code()).isNull();
+            assertThat(finding.values()).isEmpty();
+        });
+    }
+
+    @Test
+    void hasTheSameFingerprintAsThePlanWithCodes() {
+        assertThat(planAgain().hash()).isEqualTo(HASH);
+    }
+
+    @Test
+    void coversTheSameFindingsWithCodes() {
+        Finding later = needsConsent("e2", SampleCode.TEXT, "It is 7 s late.").ofKind("clock");
+
+        assertThat(changesTo(FULL, LATE)).isEmpty();
+        assertThat(changesTo(FULL, later)).isEmpty();
+    }
+
+    @Test
+    void aCodeDoesNotWidenAConsent() {
+        Finding other = needsConsent("e1", SampleCode.TEXT, "It is empty.");
+
+        assertThat(changesTo(other)).hasSize(1);
+        assertThat(FULL.covers(other)).isFalse();
+    }
+
+    @Test
+    void itsSuccessorStoresCodesAndValuesAndShowsTheCodes() {
+        JsonNode view = planAgain().view();
+
+        assertThat(view.at("/findings/0/code").asText()).isEqualTo("sample.text");
+        assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).containsExactly(FULL, LATE);
+        assertThat(FULL.values()).isEqualTo(Map.of("text", List.of("It is full.")));
+    }
+}

@@ -1,0 +1,110 @@
+package io.quiesce.steps.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.steps.survey.DrawnPlanner;
+import io.quiesce.steps.survey.SurveyedDiagram;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A run whose plan the previous release stored: it lists no read-only commands, and its checks are cut. */
+class ReleasedPlanTest {
+
+    private static final String RUN = "run of test-ovs";
+    private static final String HASH = "c289849b5a54e6061b157b4f68932538dcc66fd4acd812c67e939f76d48f8a26";
+    private static final String BODY =
+            """
+            {"cluster":"test-ovs","mayBeOff":false,"findings":[],"drawn":[{"element":"x/Task_Stop","step":"Stop",
+            "nodes":["n1","n2","n3"],"atOnce":"all","what":"stop 'a', if '%s…' exits 0","when":"","forceful":false,
+            "after":""}]}"""
+                    .formatted("x".repeat(59));
+
+    private static final Map<String, String> LOOK = Map.of("nodes", "all", "command", "look");
+    private static final Map<String, String> STOP =
+            Map.of("nodes", "all", "command", "stop {{pool}}", "acts", "yes", "before", "x".repeat(100));
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+    private Map<String, List<String>> values = Map.of("pool", List.of("a"));
+
+    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
+            Stream.of(PlanFixtures.act("Look", "runCommand", LOOK), PlanFixtures.act("Stop", "runCommand", STOP))
+                    .map(given)
+                    .toList(),
+            PlanFixtures.whole(PlanFixtures.TEST_OVS),
+            values);
+    private final AnyPlan any = new AnyPlan(
+            plans,
+            new ApprovedPlan(kept.leases(), plans, PlanFixtures.engineWith(() -> HASH), drawn),
+            drawn,
+            Map.of("look", new PlanFixtures.Look(SurveyedDiagram.class)));
+
+    @BeforeEach
+    void approve() {
+        kept.hold("test-ovs");
+        plans.keep(RUN, "test-ovs", HASH, BODY, "look");
+        plans.approve(RUN, "olga");
+    }
+
+    private static StepContext at(String task, Map<String, String> inputs) {
+        return new StepContext(
+                RUN,
+                "work",
+                task,
+                "olga",
+                inputs,
+                0,
+                Instant.EPOCH,
+                new ScriptedCommandRunner(),
+                ServicesForSteps.BARE);
+    }
+
+    @Test
+    void keepsItsHash() {
+        assertThat(PlanBody.wholePlan(BODY, SurveyedDiagram.class).hash()).isEqualTo(HASH);
+    }
+
+    @Test
+    void coversItsChangesAndAnyRead() {
+        assertThatCode(() -> any.require(at("Task_Stop", STOP), "runCommand")).doesNotThrowAnyException();
+        assertThatCode(() -> any.requireRead(at("Task_Look", LOOK), "runCommand"))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void stillHoldsWhenItIsRenewedUnlessAChangeDiffersOrTheRunbookWasEdited() {
+        List<DrawnRow> released = PlanBody.drawnRows(BODY).orElseThrow();
+        List<DrawnRow> today = drawn.rowsOf(RUN, act -> act);
+        List<DrawnRow> edited =
+                today.stream().map(row -> row.marked(RowMark.ADDED, "")).toList();
+        values = Map.of("pool", List.of("b"));
+
+        assertThat(ReleasedRows.areSame(released, today)).isTrue();
+        assertThat(ReleasedRows.areSame(released, edited)).isFalse();
+        assertThat(ReleasedRows.areSame(released, today.subList(0, 1))).isFalse();
+        assertThat(ReleasedRows.areSame(released, drawn.rowsOf(RUN, act -> act)))
+                .isFalse();
+    }
+
+    @Test
+    void coversNoOtherChange() {
+        values = Map.of("pool", List.of("b"));
+
+        assertThatThrownBy(() -> any.require(at("Task_Stop", STOP), "runCommand"))
+                .isInstanceOf(StepRefused.class);
+    }
+}

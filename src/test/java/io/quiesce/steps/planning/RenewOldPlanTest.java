@@ -1,0 +1,229 @@
+package io.quiesce.steps.planning;
+
+import static io.quiesce.run.step.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.Plans;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.steps.machines.MachineFindings;
+import io.quiesce.steps.planning.PlanFixtures.StopPlan;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+class RenewOldPlanTest {
+
+    private final DataSource database = PlansInMemory.database();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private Instant now = Instant.EPOCH;
+    private final InstantSource time = () -> now;
+    private final Clock clock = time.withZone(ZoneOffset.UTC);
+    private final Plans plans = PlansInMemory.plans(database, clock);
+    private final NodeMachines machines = PlansInMemory.machines(database, clock);
+
+    /** Storing a plan needs neither leases nor an engine. */
+    private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
+
+    private final Look look = new Look();
+    private final StepContext context = new StepContext(
+            "run",
+            "work",
+            "step",
+            "olga",
+            Map.of(),
+            0,
+            Instant.EPOCH,
+            new ScriptedCommandRunner(),
+            ServicesForSteps.of(
+                    TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
+
+    /** The acts that the diagram itself defines. */
+    private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
+
+    private RenewOldPlan step;
+
+    /** A fake survey with settable answers, which counts its calls. */
+    private final class Look implements PlanSurvey {
+        private String machine = "web";
+        private String id = "id-1";
+        private int times;
+
+        @Override
+        public Class<StopPlan> plan() {
+            return StopPlan.class;
+        }
+
+        @Override
+        public Outcome run(StepContext context) {
+            times++;
+            List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
+            machines.keep("run", "ovs", seen);
+            List<Finding> findings = MachineFindings.of(seen, List.of(), machines.lastApproved("ovs"));
+            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, view(machine));
+            return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+        }
+    }
+
+    @BeforeEach
+    void aPersonApprovesAPlan() {
+        step = new RenewOldPlan(
+                plans,
+                machines,
+                Map.of("look", look),
+                new PlanSettings(Duration.ofMinutes(15)),
+                any -> {},
+                run -> Optional.empty());
+        look.run(context);
+        approve("olga");
+    }
+
+    private static PlanView view(String title) {
+        return new PlanView(title, "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null);
+    }
+
+    private void approve(String person) {
+        plans.approve("run", person);
+        machines.approve("run");
+    }
+
+    private @Nullable String approvedBy() {
+        return plans.of("run").orElseThrow().approvedBy();
+    }
+
+    private void later(int minutes) {
+        now = now.plus(Duration.ofMinutes(minutes));
+    }
+
+    private List<String> notes() {
+        return jdbc.sql("select text from note order by no").query(String.class).list();
+    }
+
+    @Test
+    void aRecentPlanPassesWithoutANewSurvey() {
+        later(14);
+
+        assertThat(step.run(context)).isEqualTo(Outcome.done());
+        assertThat(look.times).isEqualTo(1);
+        assertThat(notes()).isEmpty();
+    }
+
+    @Test
+    void aPlanThatNobodyApprovedDoesNotPass() {
+        jdbc.sql("update plan set approved_by = null").update();
+
+        assertThatFailure(step.run(context)).hasReason(PLAN_NOT_APPROVED);
+    }
+
+    @Test
+    void anOldPlanThatStillHoldsKeepsItsApproval() {
+        later(15);
+
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
+        assertThat(look.times).isEqualTo(2);
+        assertThat(approvedBy()).isEqualTo("olga");
+        assertThat(notes()).singleElement().asString().endsWith("The plan still holds.");
+    }
+
+    @Test
+    void anOldPlanThatHasChangedIsNotApprovedAndSaysWhatHasChanged() {
+        later(20);
+        look.machine = "mail";
+
+        Outcome.Failed failed = (Outcome.Failed) step.run(context);
+
+        assertThatFailure(failed).hasReason(PLAN_OUTDATED);
+        assertThat(failed.mayPass()).isFalse();
+        assertThat(failed.learned().variables())
+                .containsEntry("planHash", plans.of("run").orElseThrow().hash());
+        assertThat(String.valueOf(failed.learned().shown().get("planView")))
+                .contains("\"title\":\"mail\"", "\"agreedBy\":\"olga\"", "will be done too", "stop mail", "stop web");
+        assertThat(StoredView.in(plans.of("run").orElseThrow().body())
+                        .orElseThrow()
+                        .whole()
+                        .path("changes"))
+                .extracting(change -> change.path("what").asText())
+                .containsExactly("stop mail", "stop web");
+        assertThat(approvedBy()).isNull();
+
+        approve("bert");
+        assertThat(step.run(context)).as("it is young now").isEqualTo(Outcome.done());
+        assertThat(approvedBy()).isEqualTo("bert");
+    }
+
+    @Test
+    void anotherCommandOfTheDiagramIsAChange() {
+        later(20);
+        drawn = new DrawnPlan(
+                List.of(new DrawnRow("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
+                List.of());
+
+        Outcome.Failed failed = (Outcome.Failed) step.run(context);
+
+        assertThat(String.valueOf(failed.learned().shown().get("planView")))
+                .contains("will be done too", "Tell: tell all");
+    }
+
+    /** The engine died after its survey had replaced the plan, but before the step ended. */
+    @Test
+    void comparesWithTheSamePlanAfterTheEngineWasKilled() {
+        later(20);
+        look.machine = "mail";
+        look.run(context);
+
+        assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
+
+        look.machine = "web";
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
+        assertThat(approvedBy()).isEqualTo("olga");
+    }
+
+    @Test
+    void twoPlansThatReadDifferentlyHaveTwoFingerprints() {
+        StopPlan plan = new StopPlan("web", List.of());
+
+        String first = approved.keep("run", plan, look, view("stop web")).hash();
+        String second =
+                approved.keep("run", plan, look, view("stop web at once")).hash();
+        String third = approved.keep("run", plan, look, view("stop web")).hash();
+
+        assertThat(second).isNotEqualTo(first);
+        assertThat(third).isEqualTo(first);
+    }
+
+    /** The plan itself does not contain the machine's identity. */
+    @Test
+    void anotherMachineAtTheAddressOfANodeIsAChange() {
+        later(20);
+        look.id = "id-2";
+
+        assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
+        assertThat(step.run(context)).as("after a crash").isInstanceOf(Outcome.Failed.class);
+
+        approve("bert");
+        later(20);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
+    }
+}

@@ -1,0 +1,25 @@
+package io.quiesce.web.auditlog;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import io.quiesce.record.transcript.TestRows;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+@Tag(Part.POSTGRESQL)
+class AuditSearchOnPostgresIT extends AuditSearchTest {
+
+    @Override
+    DataSource database() {
+        String url = Postgres.empty().url();
+        TestRows.migrate(new DriverManagerDataSource(url), "latest");
+        return new SingleConnectionDataSource(url, true);
+    }
+
+    @Override
+    String series(int count) {
+        return "generate_series(1, %d) x".formatted(count);
+    }
+}

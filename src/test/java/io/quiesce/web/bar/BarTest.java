@@ -1,0 +1,38 @@
+package io.quiesce.web.bar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.web.bar.Bar.Link;
+import io.quiesce.web.visitor.Visitor;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BarTest {
+
+    @Test
+    void marksThePageThatIsShownAndCountsTheQuestions() {
+        Bar bar = Bar.of(new Visitor("olga", Set.of("operator")), "tasklist"::equals, 2, "/runs/4711");
+
+        assertThat(bar.pages())
+                .containsExactly(
+                        new Link("Now", "/", false, 0),
+                        new Link("Runs", "/runs", true, 0),
+                        new Link("Questions", "/questions", false, 2));
+        assertThat(bar.applications()).extracting(Link::label).containsExactly("Tasklist");
+    }
+
+    @Test
+    void leadsAnAuditorToTheAuditLog() {
+        Bar bar = Bar.of(new Visitor("aude", Set.of("auditor")), "cockpit"::equals, 0, "/audit");
+
+        assertThat(bar.pages()).endsWith(new Link("Audit", "/audit", true, 0));
+    }
+
+    @Test
+    void hasOnlyTheLinksThatAPersonMayFollow() {
+        Bar bar = Bar.of(new Visitor("edda", Set.of("editor")), "cockpit"::equals, 0, "/camunda/app/cockpit/default/");
+
+        assertThat(bar.pages()).extracting(Link::label).containsExactly("Now");
+        assertThat(bar.applications()).containsExactly(new Link("Cockpit", "/camunda/app/cockpit/default/", true, 0));
+    }
+}

@@ -1,0 +1,107 @@
+package io.quiesce.web.overview;
+
+import static io.quiesce.core.facts.CheckStatus.CRITICAL;
+import static io.quiesce.core.facts.CheckStatus.OK;
+import static io.quiesce.core.facts.CheckStatus.UNKNOWN;
+import static io.quiesce.core.facts.CheckStatus.WARNING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.web.control.KeptReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class HeadlineTest {
+
+    private static Headline headline(long questions, long stuck, CephCluster... clusters) {
+        List<ClusterNow> all = Stream.of(clusters).map(CephCluster::now).toList();
+        return Headline.of(all, questions, Duration.ofMinutes(23), stuck, CephCluster.NOW);
+    }
+
+    private static CephCluster cluster(String name) {
+        return new CephCluster(name);
+    }
+
+    @Test
+    void namesTheWorstStateFirstThenRunsThenQuestions() {
+        Headline headline = headline(
+                2,
+                0,
+                cluster("a").checked(OK).running("Shutdown"),
+                cluster("b").checked(UNKNOWN),
+                cluster("c").checked(WARNING),
+                cluster("d").checked(CRITICAL));
+
+        assertThat(headline)
+                .isEqualTo(new Headline(
+                        Sign.bad,
+                        "d serves no data. c is degraded. The state of b is unknown.",
+                        "a: “Shutdown” is at work. 2 questions wait, the first for 23 min."));
+    }
+
+    @Test
+    void isNotGreenDuringAShutdown() {
+        assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
+                .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is at work.", "No question is open."));
+    }
+
+    @Test
+    void isNotGreenAfterARunUntilTheClusterIsCheckedAgain() {
+        assertThat(headline(0, 0, cluster("a").checked(OK).ran("ceph-scrub", "", "Done"))
+                        .sign())
+                .isEqualTo(Sign.over);
+        assertThat(headline(0, 0, cluster("a").ran("ceph-scrub", "", "Done").checked(OK))
+                        .sign())
+                .isEqualTo(Sign.good);
+    }
+
+    @Test
+    void isCalmButNotGreenWhileAClusterIsUnchecked() {
+        assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(Sign.over);
+        assertThat(headline(0, 0, cluster("a"), cluster("b").checked(OK)))
+                .isEqualTo(new Headline(
+                        Sign.over, "1 of 2 clusters serves data. The rest is not checked.", "No question is open."));
+    }
+
+    @Test
+    void tellsTheAgeOfAnOldCheck() {
+        List<ClusterNow> clusters = List.of(cluster("a").checked(OK).now());
+
+        assertThat(Headline.of(clusters, 0, Duration.ZERO, 0, CephCluster.NOW.plus(Duration.ofDays(3)))
+                        .detail())
+                .endsWith("The oldest check was 3 days ago.");
+    }
+
+    @Test
+    void aQuestionIsTheHeadlineIfAllIsWell() {
+        assertThat(headline(1, 0, cluster("a").checked(OK).heldBy("Shutdown", true, null)))
+                .isEqualTo(new Headline(Sign.waits, "1 question has waited for 23 min.", ""));
+    }
+
+    @Test
+    void theLastRunSpeaksOnlyWhileNoNewerStateExists() {
+        CephCluster aborted = cluster("a").checked(OK).ran("ceph-stop-host", "ce-2", "Aborted");
+
+        assertThat(headline(0, 0, aborted))
+                .extracting(Headline::sign, Headline::sentence)
+                .containsExactly(Sign.bad, "a/ce-2: Aborted.");
+        assertThat(headline(0, 0, aborted.checked(OK)).sentence()).isEqualTo("a serves data.");
+    }
+
+    @Test
+    void aKeptLockAndAStuckStepAreTrouble() {
+        assertThat(headline(0, 1, cluster("a").checked(OK).heldBy("Shutdown", false, KeptReason.unknown)))
+                .extracting(Headline::sign, Headline::sentence)
+                .containsExactly(Sign.bad, "a: Effect unknown. 1 step is stuck.");
+    }
+
+    @Test
+    void countsTheClustersThatItDoesNotName() {
+        CephCluster[] five = Stream.of("a", "b", "c", "d", "e")
+                .map(name -> cluster(name).checked(WARNING))
+                .toArray(CephCluster[]::new);
+
+        assertThat(headline(0, 0, five).sentence()).endsWith("c is degraded. 2 more clusters need attention.");
+    }
+}

@@ -1,0 +1,67 @@
+package io.quiesce.web.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.api.Routes;
+import io.quiesce.core.basics.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.ReflectionUtils;
+
+/** Holds {@code openapi.json} to the controllers. {@code -Dopenapi=write} writes it anew. */
+class OpenApiTest {
+
+    private static final Path FILE = Path.of("src/main/resources/io/quiesce/core/api/openapi.json");
+
+    @Test
+    void theFileIsWhatTheControllersSay() throws IOException {
+        String described = OpenApi.describe();
+        if ("write".equals(System.getProperty("openapi"))) {
+            Files.writeString(FILE, described);
+        }
+
+        assertThat(Files.readString(FILE))
+                .as("run mvn -Dtest=OpenApiTest -Dopenapi=write test")
+                .isEqualToNormalizingNewlines(described);
+    }
+
+    @Test
+    void describesEachRouteOfTheApiAndNoOther() throws IOException {
+        List<Object> routes = Stream.of(Routes.class.getFields())
+                .map(field -> ReflectionUtils.getField(field, null))
+                .filter(path -> !List.of(Routes.ROOT, Routes.DESCRIPTION).contains(path))
+                .toList();
+
+        List<Object> described = new ArrayList<>();
+        file().path("paths").fieldNames().forEachRemaining(described::add);
+
+        assertThat(described).contains("/api/v1/runs").containsExactlyInAnyOrderElementsOf(routes);
+    }
+
+    @Test
+    void eachOperationHasATypedAnswerAndTypedRefusals() throws IOException {
+        JsonNode file = file();
+
+        assertThat(file.path("paths").valueStream().flatMap(JsonNode::valueStream))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(operation -> {
+                    assertThat(operation.path("summary").asText()).isNotEmpty();
+                    assertThat(operation.path("responses").has("401")).isTrue();
+                    assertThat(operation.path("responses")).allMatch(answer -> answer.findValue("$ref") != null);
+                });
+        assertThat(file.findValuesAsText("$ref"))
+                .allMatch(reference -> !file.at(reference.substring(1)).isMissingNode());
+        assertThat(file.at("/components/securitySchemes").findValuesAsText("scheme"))
+                .containsExactlyInAnyOrder("basic", "bearer");
+    }
+
+    private static JsonNode file() throws IOException {
+        return Json.readTree("the description", Files.readString(FILE));
+    }
+}
