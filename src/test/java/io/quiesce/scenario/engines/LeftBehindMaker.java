@@ -76,7 +76,7 @@ final class LeftBehindMaker {
         start(port, "hosts-shutdown", HOSTS, Map.of()).awaitTask("Task_ApprovePlan");
 
         leave.awaitTask("Task_DecideLongDrain");
-        assertThat(ceph.shown("Task_DecideLongWait", "drain").toString()).contains("rbd_header");
+        assertThat(ceph.shown("Task_DecideLongWait", "drain").toString()).contains("vms/ledger");
         assertThat(forcedLeave.shown("Task_DecideLongDrain", "drain").toString())
                 .contains("rman");
         forcedLeave.decide("operator", "Task_DecideLongDrain", "offline-anyway");
