@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.approval.PlanCompletion;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.run.plan.PlanCompletion;
+import io.quiesce.run.plan.StoredView;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.ExecutionListener;

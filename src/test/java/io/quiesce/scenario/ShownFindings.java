@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.FindingCode;
-import io.quiesce.runbooks.approval.ShownFinding;
+import io.quiesce.run.plan.ShownFinding;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -6,8 +6,10 @@ import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.automation.status.StateAfterRuns;
 import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.reload.InventoryPoll;
-import io.quiesce.run.step.ActGuard;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.MovableClock;
@@ -16,10 +18,13 @@ import io.quiesce.story.Timeline;
 import io.quiesce.story.Ups;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
@@ -30,15 +35,26 @@ final class Stage {
     private static final String KEPT =
             "(?i)act_(?!hi_).*|flyway.*|engine|lab_database|deployed_runbook|runbook_release|script_text|audit_event|seal.*";
 
-    /** Tells the current case that a step begins. The engine asks each guard once for each round of a step. */
-    static final class StepWatch implements ActGuard {
+    /** Tells the current case that a round of a step begins. */
+    @Primary
+    static final class StepWatch implements RunnerChain {
 
+        private final RunnerChain chain;
         private volatile Consumer<StepContext> listener = context -> {};
 
+        StepWatch(@Qualifier("runnerChain") RunnerChain chain) {
+            this.chain = chain;
+        }
+
         @Override
-        public CommandRunner guarded(StepContext context, Step step) {
-            listener.accept(context);
-            return context.runner();
+        public TranscribingRunner recorded(Origin origin, BooleanSupplier ownsStep) {
+            return chain.recorded(origin, ownsStep);
+        }
+
+        @Override
+        public CommandRunner gated(StepContext recorded, Step step) {
+            listener.accept(recorded);
+            return chain.gated(recorded, step);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.steps;
 
+import static io.quiesce.run.gate.GateRefusal.PLAN_NOT_APPROVED;
 import static io.quiesce.run.step.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
-import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +17,7 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.FailureAssert;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;

@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
@@ -19,6 +20,7 @@ class FailureReasonsTest {
     @Test
     void codesAreThePublishedOnes() throws IOException {
         Stream<String> codes = Stream.<FailureReason[]>of(
+                        GateRefusal.values(),
                         StepFailureReason.values(),
                         OpenVStorageFailureReason.values(),
                         VxvmFailureReason.values(),

@@ -2,6 +2,7 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.steps.machines.BmcCode;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.ApplicationCode;
@@ -211,11 +212,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
         run.approve()
                 .failsAt("Task_SwitchOnHosts")
-                .because(StepFailureReason.PLAN_ALTERED)
+                .because(GateRefusal.PLAN_ALTERED)
                 .answer("skip");
-        run.failsAt("Task_SwitchOnHosts")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("abandon");
+        run.failsAt("Task_SwitchOnHosts").because(GateRefusal.PLAN_ALTERED).answer("abandon");
 
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).isEmpty();
@@ -231,9 +230,7 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.write(FORGED_PLAN);
         hosts.fix("check-monitors-back");
 
-        run.failsAt("Task_SampleCommand")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("abandon");
+        run.failsAt("Task_SampleCommand").because(GateRefusal.PLAN_ALTERED).answer("abandon");
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).hasSize(changes);
     }
@@ -247,7 +244,7 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.write(FORGED_PLAN);
         hosts.fixConnection("ce-3");
 
-        run.failsAt(COMMAND).because(StepFailureReason.PLAN_ALTERED).answer("abandon");
+        run.failsAt(COMMAND).because(GateRefusal.PLAN_ALTERED).answer("abandon");
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).hasSize(2);
     }

@@ -7,8 +7,8 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.support.ApplicationCode;
 import java.io.IOException;
 import java.time.Clock;
@@ -217,8 +217,9 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
     /** Each reads like "db-2 [ledger]": the subject, and the objects that the approver accepts. */
     private static List<String> warnings(StoryRun run) {
         run.asks("Task_ApprovePlan");
-        return PlanBody.checks(
+        return PlanDocument.parse(
                         run.column("select body from plan where root_id = ?").get(0))
+                .checks()
                 .stream()
                 .flatMap(check -> check.results().stream())
                 .filter(result -> result.status() != CheckStatus.OK)

@@ -17,9 +17,10 @@ import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.remote.power.Power;
+import io.quiesce.run.gate.CommandGate;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.step.ActGuard;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
@@ -29,7 +30,6 @@ import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.scenario.Desk;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.search.ClusterHistory;
@@ -203,8 +203,8 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
                 Instant.EPOCH,
                 hosts,
                 beans.getBean(StepServices.class));
-        CommandRunner guarded = beans.getBean("approvalGuard", ActGuard.class)
-                .guarded(context, beans.getBean("cleanUpRun", Step.class));
+        CommandRunner guarded =
+                beans.getBean(CommandGate.class).guard(context, beans.getBean("cleanUpRun", Step.class));
         Target node = new Target("hosts", "db-1");
 
         for (ThrowingCallable change : List.<ThrowingCallable>of(
@@ -212,7 +212,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
                 () -> new Power(guarded).on(node))) {
             assertThatThrownBy(change).isInstanceOfSatisfying(StepRefused.class, refused -> assertThat(
                             refused.failure().code())
-                    .isEqualTo(StepFailureReason.READ_ONLY_RUN.code()));
+                    .isEqualTo(GateRefusal.READ_ONLY_RUN.code()));
         }
 
         run.endsAt("PlanUnknown");

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.InEngine;
+import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.PlanView.Guest;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.PlanView.Guest;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredView;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -180,7 +181,8 @@ class PlanAtApprovalIT extends WithPages {
                 .withGuests(IntStream.range(0, guests)
                         .mapToObj(number -> new Guest("e1", "vm" + number, "running", "no"))
                         .toList());
-        String body = StoredView.of(view, hash).addedTo("{\"findings\": []}");
+        String body = Json.write(
+                Map.of("findings", List.of(), "view", StoredView.of(view, hash).whole()));
         bean(Plans.class).keep(run, "test-ovs", hash, body, "none");
     }
 

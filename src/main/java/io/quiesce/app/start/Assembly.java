@@ -1,24 +1,16 @@
 package io.quiesce.app.start;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.quiesce.automation.metrics.MeasuredRunner;
 import io.quiesce.core.basics.DaemonThreads;
-import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.database.LabDatabase;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.lab.Lab;
-import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.power.PowerControls;
-import io.quiesce.remote.power.PoweredRunner;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretProblem;
-import io.quiesce.remote.secrets.SecretRunner;
 import io.quiesce.remote.ssh.SshCommandRunner;
-import io.quiesce.remote.ssh.SshSettings;
 import io.quiesce.remote.ssh.auth.KeyWatch;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.execution.engines.Presence;
@@ -117,12 +109,6 @@ class Assembly {
         return StepCatalogue.ofProduct();
     }
 
-    /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
-    @Bean(destroyMethod = "close", defaultCandidate = false)
-    SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
-        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
-    }
-
     @Bean(destroyMethod = "close")
     KeyWatch keyWatch(@Qualifier("shells") SshCommandRunner shells, Inventory inventory) {
         KeyWatch watch = new KeyWatch(() -> shells.readKeys(inventory), Duration.ofMinutes(1));
@@ -151,18 +137,6 @@ class Assembly {
         warn.run();
         inventory.onChange(warn);
         return fetcher;
-    }
-
-    @Bean
-    CommandRunner wire(
-            @Qualifier("shells") SshCommandRunner shells,
-            SeenNodes seen,
-            Inventory inventory,
-            PowerControls controls,
-            SecretFetcher secrets,
-            PrometheusRegistry figures) {
-        CommandRunner withSecrets = new SecretRunner(seen.watching(shells), inventory, secrets);
-        return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, controls), figures);
     }
 
     @Bean(destroyMethod = "shutdownNow")

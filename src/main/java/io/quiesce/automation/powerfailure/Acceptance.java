@@ -7,10 +7,9 @@ import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.StackFile;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.steps.children.SiteCode;
-import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
@@ -43,7 +42,8 @@ final class Acceptance {
         Predicate<Finding> isAccepted = inventory
                 .cluster(cluster)
                 .filter(any -> approval.goesOn())
-                .map(known -> acceptedWithGoOn(dataWarnings, dataChecks(known), PlanBody.checks(plan.body())))
+                .map(known -> acceptedWithGoOn(
+                        dataWarnings, dataChecks(known), plan.document().checks()))
                 .orElse(finding -> false);
         return plan.findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)

@@ -8,12 +8,12 @@ import io.quiesce.core.facts.Readiness;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
 import io.quiesce.run.lease.PlannedChild;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.steps.children.SeriesPlan;
 import io.quiesce.steps.children.SiteCode;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,9 +28,9 @@ final class Fates {
     private final Inventory inventory;
     private final Plans plans;
     private final Acceptance acceptance;
-    private final ApprovedPlan stored;
+    private final NewPlans stored;
 
-    Fates(Inventory inventory, Plans plans, Acceptance acceptance, ApprovedPlan stored) {
+    Fates(Inventory inventory, Plans plans, Acceptance acceptance, NewPlans stored) {
         this.inventory = inventory;
         this.plans = plans;
         this.acceptance = acceptance;

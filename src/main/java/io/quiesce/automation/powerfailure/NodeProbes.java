@@ -6,6 +6,7 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.PowerState.PowerUnknown;
+import io.quiesce.run.gate.CommandGate;
 import io.quiesce.steps.machines.ShutdownNodes;
 import io.quiesce.steps.support.Sighting;
 import java.util.Collection;
@@ -59,6 +60,7 @@ final class NodeProbes {
     }
 
     private CommandRunner runner(String run, String person) {
-        return transcript.runner(wire, new Origin(run, UUID.randomUUID().toString(), STEP, person), () -> true);
+        return CommandGate.withoutChanges(
+                transcript.runner(wire, new Origin(run, UUID.randomUUID().toString(), STEP, person), () -> true));
     }
 }

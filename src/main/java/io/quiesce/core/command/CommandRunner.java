@@ -1,5 +1,7 @@
 package io.quiesce.core.command;
 
+import java.util.function.BiFunction;
+
 /**
  * Runs command lines on nodes. Thread-safe. {@link #run} blocks until the command finishes, its deadline passes or the
  * connection breaks. Failures of a node or the network are returned as results, never thrown.
@@ -44,4 +46,25 @@ public interface CommandRunner {
      * @throws IllegalArgumentException if no id can begin with the prefix, or if it is empty; empty never means "all"
      */
     CommandResult stop(Target target, String idPrefix);
+
+    /** Returns a runner that hands its commands to the function, and everything else to this runner. */
+    default CommandRunner sendingThrough(BiFunction<Target, Command, CommandResult> send) {
+        CommandRunner next = this;
+        return new CommandRunner() {
+            @Override
+            public CommandResult run(Target target, Command command) {
+                return send.apply(target, command);
+            }
+
+            @Override
+            public void forget(Target target, String id) {
+                next.forget(target, id);
+            }
+
+            @Override
+            public CommandResult stop(Target target, String idPrefix) {
+                return next.stop(target, idPrefix);
+            }
+        };
+    }
 }

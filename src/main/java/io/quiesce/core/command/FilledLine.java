@@ -2,13 +2,15 @@ package io.quiesce.core.command;
 
 import io.quiesce.core.command.ShellLine.CodeUse;
 import io.quiesce.core.command.ShellLine.Risk;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,6 +25,9 @@ import java.util.stream.Collectors;
 public final class FilledLine {
 
     static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
+
+    /** The placeholder for the name of the node that a line is about. */
+    public static final String EACH = "each";
 
     /** Inside quotes these names are not placeholders but words of a Go template, as in Docker's output formats. */
     private static final Set<String> GO_KEYWORDS =
@@ -145,40 +150,59 @@ public final class FilledLine {
      * @throws IllegalArgumentException if a placeholder has no value, or its values cannot be inserted safely
      */
     public String with(Map<String, List<String>> values) {
-        return preview(values, name -> {
-            throw new IllegalArgumentException("there is no value for '%s'".formatted(name));
-        });
+        Preview whole = preview(values);
+        if (!whole.gaps().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there is no value for '%s'".formatted(whole.gaps().get(0)));
+        }
+        return whole.texts().get(0);
+    }
+
+    /** Like {@link #with}, with a node's name for {@value #EACH}. */
+    public String forNode(String node, Map<String, List<String>> values) {
+        Map<String, List<String>> all = new HashMap<>(values);
+        all.put(EACH, List.of(node));
+        return with(all);
     }
 
     /**
-     * Returns a preview of the line, for which some values may still be unknown.
+     * A line for which some values are still unknown.
      *
-     * @param gap maps a placeholder's name to the text shown until a later step supplies the value
-     * @throws IllegalArgumentException if a value cannot be inserted safely
+     * @param texts what stands before, between and after the gaps
+     * @param gaps the names of the placeholders that have no value
      */
-    public String preview(Map<String, List<String>> values, Function<String, String> gap) {
+    public record Preview(List<String> texts, List<String> gaps) {}
+
+    /** @throws IllegalArgumentException if a value cannot be inserted safely */
+    public Preview preview(Map<String, List<String>> values) {
         fault().ifPresent(why -> {
             throw new IllegalArgumentException(why);
         });
-        return filled(shellPlaces(), place -> {
+        List<String> texts = new ArrayList<>();
+        List<String> gaps = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        int done = 0;
+        for (LinePlaceholder place : shellPlaces()) {
+            text.append(line, done, place.from());
+            done = place.to();
             List<String> known = values.getOrDefault(place.name(), List.of());
-            return known.isEmpty() ? gap.apply(place.name()) : quoted(place, known);
-        });
+            if (known.isEmpty()) {
+                texts.add(text.toString());
+                gaps.add(place.name());
+                text.setLength(0);
+            } else {
+                text.append(quoted(place, known));
+            }
+        }
+        texts.add(text + line.substring(done));
+        return new Preview(List.copyOf(texts), List.copyOf(gaps));
     }
 
     /** Fills in the values unquoted, for people to read. A placeholder without a value stays as written. */
     public String asText(Map<String, List<String>> values) {
-        return filled(places, place -> String.join(", ", values.getOrDefault(place.name(), List.of(place.text()))));
-    }
-
-    private String filled(List<LinePlaceholder> toFill, Function<LinePlaceholder, String> value) {
-        StringBuilder filled = new StringBuilder();
-        int done = 0;
-        for (LinePlaceholder place : toFill) {
-            filled.append(line, done, place.from()).append(value.apply(place));
-            done = place.to();
-        }
-        return filled.append(line.substring(done)).toString();
+        return PLACE.matcher(line)
+                .replaceAll(place -> Matcher.quoteReplacement(
+                        String.join(", ", values.getOrDefault(place.group(1), List.of(place.group())))));
     }
 
     private String quoted(LinePlaceholder place, List<String> values) {

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject the node, vPool or cluster concerned
  * @param text one sentence or two for an operator
  * @param kind the key under which consent covers a finding whose text varies, for example with an amount; null if the
- *     text is the key
- * @param code the {@link FindingCode#id}; null if an earlier release stored the finding. Consent and fingerprints do not
- *     depend on code and values.
+ *     code and its values are the key
+ * @param code the {@link FindingCode#id}; null if an earlier release stored the finding.
  * @param values what the text was filled with, by name; empty if an earlier release stored the finding
  */
 public record Finding(
@@ -54,9 +53,17 @@ public record Finding(
 
     /** Whether consent to this finding extends to {@code other}, which must be the same finding and no more severe. */
     public boolean covers(Finding other) {
-        return subject.equals(other.subject)
-                && (kind == null ? text.equals(other.text) : kind.equals(other.kind))
-                && severity.compareTo(other.severity) <= 0;
+        return subject.equals(other.subject) && isSame(other) && severity.compareTo(other.severity) <= 0;
+    }
+
+    /** Only a finding that an earlier release stored without a code is compared by its sentence. */
+    private boolean isSame(Finding other) {
+        if (kind != null) {
+            return kind.equals(other.kind);
+        }
+        return code == null || other.code == null
+                ? text.equals(other.text)
+                : code.equals(other.code) && values.equals(other.values);
     }
 
     public static Finding blocks(String subject, FindingCode code, Object... values) {

@@ -13,6 +13,11 @@ public interface Surveyed extends StackPlan {
         return 0;
     }
 
+    /** Whether a step in Java may change this node. The default allows each node that the run has not left out. */
+    default boolean mayChange(String bean, String node) {
+        return true;
+    }
+
     /** A survey that wraps the plan of its stack. */
     interface WithPlan extends Surveyed {
 

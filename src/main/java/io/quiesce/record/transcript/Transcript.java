@@ -492,4 +492,13 @@ public final class Transcript {
     static String storable(String text) {
         return text.replace('\0', '\uFFFD');
     }
+
+    /** Whether the run has sent this very change before, under the same full id. */
+    public boolean hasSent(String runId, Target target, Command change) {
+        return jdbc.sql("select count(*) from command where command_id = ? and root_id = ? and node = ? and line = ?")
+                        .params(change.id(), runId, target.node(), change.line())
+                        .query(Long.class)
+                        .single()
+                > 0;
+    }
 }

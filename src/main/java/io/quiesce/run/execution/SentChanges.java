@@ -134,27 +134,13 @@ public final class SentChanges {
 
     /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
     public CommandRunner runner(StepContext context) {
-        return new CommandRunner() {
-            @Override
-            public CommandResult run(Target target, Command command) {
-                return command.kind().isAct()
+        return context.runner()
+                .sendingThrough((target, command) -> command.kind().isAct()
                         ? latest(context, target, command)
                                 .filter(sent -> sent.isOwn() || sent.mayStillRun())
                                 .map(SentChange::result)
                                 .orElseGet(() -> send(context, target, command))
-                        : context.runner().run(target, command);
-            }
-
-            @Override
-            public void forget(Target target, String id) {
-                context.runner().forget(target, id);
-            }
-
-            @Override
-            public CommandResult stop(Target target, String idPrefix) {
-                return context.runner().stop(target, idPrefix);
-            }
-        };
+                        : context.runner().run(target, command));
     }
 
     /** Records that the change is over although its answer was lost, so that its job directory is removed as usual. */

@@ -1,10 +1,8 @@
 package io.quiesce.run.execution;
 
-import io.quiesce.core.command.CommandRunner;
 import io.quiesce.record.transcript.Superseded;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.ActGuard;
 import io.quiesce.run.step.BeforeStep;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -28,8 +26,7 @@ final class StepRunner {
 
     private final WorkRows rows;
     private final Transcript transcript;
-    private final CommandRunner wire;
-    private final List<ActGuard> guards;
+    private final RunnerChain chain;
     private final List<BeforeStep> preparations;
     private final BeanFactory beans;
     private final HostLeftovers leftovers;
@@ -39,8 +36,7 @@ final class StepRunner {
     StepRunner(
             WorkRows rows,
             Transcript transcript,
-            CommandRunner wire,
-            List<ActGuard> guards,
+            RunnerChain chain,
             List<BeforeStep> preparations,
             BeanFactory beans,
             HostLeftovers leftovers,
@@ -48,8 +44,7 @@ final class StepRunner {
             StepServices services) {
         this.rows = rows;
         this.transcript = transcript;
-        this.wire = wire;
-        this.guards = List.copyOf(guards);
+        this.chain = chain;
         this.preparations = List.copyOf(preparations);
         this.beans = beans;
         this.leftovers = leftovers;
@@ -66,7 +61,7 @@ final class StepRunner {
     Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
         preparations.forEach(BeforeStep::catchUp);
         leftovers.removeInheritedFiles(item.runId());
-        TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
+        TranscribingRunner runner = chain.recorded(item.origin(), () -> rows.isRunningHere(item.id()));
         flight.begun(item.runId(), runner);
         Outcome outcome;
         try {
@@ -88,16 +83,8 @@ final class StepRunner {
             if (item.movesToken() && !step.endsOvertaken()) {
                 leftovers.endOvertaken(item, runner);
             }
-            return step.run(guarded(item, step, runner));
+            StepContext recorded = item.context(runner, services);
+            return step.run(recorded.with(chain.gated(recorded, step)));
         });
-    }
-
-    /** The first guard is the outermost, so it checks first. */
-    private StepContext guarded(WorkItem item, Step step, CommandRunner runner) {
-        StepContext context = item.context(runner, services);
-        for (int i = guards.size() - 1; i >= 0; i--) {
-            context = item.context(guards.get(i).guarded(context, step), services);
-        }
-        return context;
     }
 }

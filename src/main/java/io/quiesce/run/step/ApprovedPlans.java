@@ -2,7 +2,7 @@ package io.quiesce.run.step;
 
 import io.quiesce.core.facts.Surveyed;
 
-/** The source of {@link StepContext#approvedPlan}. The package that stores and fingerprints plans implements it. */
+/** The source of {@link StepContext#approvedPlan}. The gate implements it. */
 public interface ApprovedPlans {
 
     /**
@@ -11,5 +11,5 @@ public interface ApprovedPlans {
      * @param type the kind of plan that the run has
      * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
      */
-    <T extends Surveyed> T of(String runId, Class<T> type);
+    <T extends Surveyed> T requireApproved(String runId, Class<T> type);
 }

@@ -89,7 +89,7 @@ public record StepContext(
      * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
      */
     public <T extends Surveyed> T approvedPlan(Class<T> type) {
-        return services.plans.of(runId, type);
+        return services.plans.requireApproved(runId, type);
     }
 
     /** Adds a sentence to the run's transcript. */

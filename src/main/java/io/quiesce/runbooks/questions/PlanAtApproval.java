@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.run.plan.PlanViews;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.TaskForm;
 import java.util.Optional;

@@ -7,13 +7,14 @@ import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.execution.Work;
+import io.quiesce.run.gate.ReadOnlyStop;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Step;
 import java.time.Clock;
@@ -34,7 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * user task, at an incident, at a change and after a timeout. Thread-safe.
  */
 @Component
-public final class ReadOnlyEnds {
+public final class ReadOnlyEnds implements ReadOnlyStop {
 
     private final ReadOnlyRuns runs;
     private final ChildRuns children;
@@ -99,6 +100,7 @@ public final class ReadOnlyEnds {
     }
 
     /** Ends the run soon, with the answer <i>unknown</i> unless it has one already. */
+    @Override
     public void stop(ReadOnlyRun run, String why) {
         keepUnknown(run.id(), why);
         queueEnd(run);

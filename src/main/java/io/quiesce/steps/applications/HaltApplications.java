@@ -2,18 +2,18 @@ package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class HaltApplications implements Step {
     private static final String SKIPPING =
             "What still runs on these nodes, also of the later applications, goes on using the storage.";
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final ChosenNodes nodes;
     private final RunValues records;
     private final StoppedApplications stopped;
@@ -45,7 +45,7 @@ public final class HaltApplications implements Step {
     private final MayStop mayStop;
 
     HaltApplications(
-            AnyPlan plans,
+            PlanCheck plans,
             ChosenNodes nodes,
             RunValues records,
             StoppedApplications stopped,
@@ -61,7 +61,7 @@ public final class HaltApplications implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.of(context.runId()); // throws unless the plan is approved
+        plans.requireApproved(context.runId());
         List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = halt(context, application, chosen);
@@ -82,7 +82,7 @@ public final class HaltApplications implements Step {
             if (refusal.isPresent()) {
                 return refusal;
             }
-            plans.require(context, SharedSteps.HALT_APPLICATIONS);
+            plans.requirePlanned(context, SharedSteps.HALT_APPLICATIONS);
             stopped.beforeHalt(context, application, due, chosen);
         }
         return round.send().outcome(name(), SKIPPING);

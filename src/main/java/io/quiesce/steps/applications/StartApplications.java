@@ -3,6 +3,8 @@ package io.quiesce.steps.applications;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -10,13 +12,11 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class StartApplications implements Step {
 
     private static final String SKIPPING = "The applications that are not started yet stay halted on these nodes.";
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final ChosenNodes nodes;
     private final RunValues records;
     private final StoppedApplications stopped;
@@ -53,7 +53,7 @@ public final class StartApplications implements Step {
     private final PresenceProbe presence;
 
     StartApplications(
-            AnyPlan plans,
+            PlanCheck plans,
             ChosenNodes nodes,
             RunValues records,
             StoppedApplications stopped,
@@ -71,7 +71,7 @@ public final class StartApplications implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        String cluster = plans.of(context.runId()).cluster();
+        String cluster = plans.requireApproved(context.runId()).cluster();
         List<Target> chosen = SkippedHosts.without(
                 skipped.of(context.runId()), nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS)));
         records.setDrained(context.runId(), chosen, false);
@@ -110,7 +110,7 @@ public final class StartApplications implements Step {
     private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {
         ApplicationRounds.Round probed = rounds.probe(context, Verb.START, application, targets);
         if (!probed.where(State.DUE).isEmpty()) {
-            plans.require(context, SharedSteps.START_APPLICATIONS);
+            plans.requirePlanned(context, SharedSteps.START_APPLICATIONS);
         }
         ApplicationRounds.Round round = probed.send();
         stopped.seenRunning(

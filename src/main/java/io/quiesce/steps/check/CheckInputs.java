@@ -2,6 +2,8 @@ package io.quiesce.steps.check;
 
 import io.quiesce.core.facts.CheckOrder;
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
@@ -69,14 +71,16 @@ final class CheckInputs {
 
     /** @throws CheckNotSent if an input is invalid */
     static CheckOrder read(StepContext context) {
-        String command = context.inputs().getOrDefault("command", "").strip();
+        CommandSpec spec = CommandSpec.of(SharedSteps.RUN_CHECK, context.inputs());
+        String command = spec.command();
         if (!command.matches(CommandInputs.COMMAND)) {
             throw new CheckNotSent("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
         }
+        choice("ask", context.inputs().get("ask"), "every", "first");
         String worst = choice("worst", context.inputs().get("worst"), "critical", "warning", "note");
         return new CheckOrder(
-                context.inputs().getOrDefault("nodes", ""),
-                choice("ask", context.inputs().get("ask"), "every", "first").equals("every"),
+                spec.nodes(),
+                spec.asksEveryNode(),
                 command,
                 within(context.inputs().getOrDefault("within", "")),
                 choice("unknown", context.inputs().get("unknown"), "blocks", "warns")

@@ -10,7 +10,6 @@ import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.drawn.CommandOrder;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.RunScripts;
 import io.quiesce.steps.support.CommandInputs;
@@ -90,10 +89,9 @@ final class CheckRunner {
     }
 
     private static String filled(CheckOrder order, Map<String, List<String>> placeholders, String node) {
-        Map<String, List<String>> here = new HashMap<>(placeholders);
-        here.put(CommandOrder.EACH, List.of(node));
+
         try {
-            return FilledLine.of(order.command()).with(here);
+            return FilledLine.of(order.command()).forNode(node, placeholders);
         } catch (IllegalArgumentException unusable) {
             throw new CheckNotSent(CommandInputs.lineFault(order.command(), unusable));
         }

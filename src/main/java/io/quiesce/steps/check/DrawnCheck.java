@@ -8,9 +8,9 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
@@ -18,7 +18,6 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DrawnChanges;
-import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.planning.RepeatedChecks;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +74,9 @@ final class DrawnCheck implements RepeatedChecks {
             results.keep(runId, orUnknown(context, id, name, check).asState());
             return Outcome.done();
         }
-        Optional<List<RecordedCheck>> approved =
-                plans.of(runId).filter(plan -> plan.approvedBy() != null).map(plan -> PlanBody.checks(plan.body()));
+        Optional<List<RecordedCheck>> approved = plans.of(runId)
+                .filter(plan -> plan.approvedBy() != null)
+                .map(plan -> plan.document().checks());
         boolean precedesApproval =
                 act.filter(one -> one.stage() != DrawnAct.Stage.LATER).isPresent();
         if (approved.isEmpty() && runbook.hasSurvey() && precedesApproval) {

@@ -3,8 +3,8 @@ package io.quiesce.steps.check;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 

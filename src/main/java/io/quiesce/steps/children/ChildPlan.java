@@ -5,12 +5,11 @@ import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.lease.PlannedChild;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.plan.StoredView;
 import io.quiesce.run.series.Turn;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.StoredView;
-import io.quiesce.steps.planning.PlanBody;
 import java.util.List;
 import java.util.Map;
 
@@ -34,14 +33,14 @@ record ChildPlan(
     }
 
     static ChildPlan of(Turn turn, StoredPlan plan) {
-        StoredView view = StoredView.in(plan.body()).orElseThrow();
+        StoredView view = plan.document().view().orElseThrow();
         return new ChildPlan(
                 turn,
                 new PlannedChild(plan.runId(), plan.hash()),
                 plan.findings().stream()
                         .filter(finding -> !CheckCode.includes(finding.code()))
                         .toList(),
-                PlanBody.checks(plan.body()),
+                plan.document().checks(),
                 Json.read("the plan of a child run", view.whole(), PlanView.class)
                         .steps(),
                 view.scripts());

@@ -1,9 +1,9 @@
 package io.quiesce.steps.children;
 
+import io.quiesce.run.plan.DrawnStep;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlannedScript;
 import io.quiesce.run.series.Turn;
-import io.quiesce.runbooks.approval.DrawnStep;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlannedScript;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

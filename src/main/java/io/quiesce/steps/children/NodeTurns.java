@@ -140,7 +140,7 @@ final class NodeTurns {
 
     private Map<String, String> last(StepContext context, SeriesOrder order) {
         Map<String, String> last = new HashMap<>();
-        stacks.forEach(stack -> last.putAll(stack.lastInSeries(context)));
+        stacks.forEach(stack -> last.putAll(stack.findNodesThatGoLast(context)));
         results(context.runId(), order)
                 .forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
         return last;

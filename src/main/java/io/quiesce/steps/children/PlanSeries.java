@@ -6,6 +6,8 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.Turn;
@@ -15,15 +17,13 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanChange;
-import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.steps.children.SeriesPlan.PlannedTurn;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.machines.BatteryPlans;
-import io.quiesce.steps.planning.ApprovedPlan;
 import io.quiesce.steps.planning.ComposedSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ParentApproval;
 import io.quiesce.steps.planning.ShownPlan;
 import java.time.Instant;
@@ -75,7 +75,7 @@ final class PlanSeries implements ComposedSurvey {
     private final SeriesStore store;
     private final NodeTurns nodeTurns;
     private final PlanRuns planRuns;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final CheckResults checks;
     private final DeployedDiagram diagrams;
     private final DiagramFindings diagramFindings;
@@ -88,7 +88,7 @@ final class PlanSeries implements ComposedSurvey {
             SeriesStore store,
             NodeTurns nodeTurns,
             PlanRuns planRuns,
-            ApprovedPlan plans,
+            NewPlans plans,
             CheckResults checks,
             DeployedDiagram diagrams,
             DiagramFindings diagramFindings,

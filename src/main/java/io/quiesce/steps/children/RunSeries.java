@@ -6,6 +6,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.PlannedChild;
@@ -18,8 +19,6 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.lifecycle.Children;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +134,8 @@ final class RunSeries implements Step {
     private boolean start(StepContext context, Series series, TurnProgress turn) {
         PlannedChild planned = context.approvedPlan(SeriesPlan.class)
                 .of(turn.turn())
-                .orElseThrow(() -> ApprovedPlan.refusal(
-                        StepFailureReason.NOT_IN_PLAN, "The approved plan does not have %s.".formatted(turn.name())));
+                .orElseThrow(() ->
+                        GateRefusal.NOT_IN_PLAN.because("The approved plan does not have %s.".formatted(turn.name())));
         try {
             ChildRun child = turn.turn().hasOwnPlan()
                     ? children.start(context, turn.childKey(), planned)

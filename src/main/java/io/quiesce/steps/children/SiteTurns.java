@@ -13,12 +13,12 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredView;
 import io.quiesce.run.series.Listing;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
@@ -200,7 +200,7 @@ final class SiteTurns {
             return PlanView.of(lease, part.turn().name(), List.of(), List.of());
         }
         StoredView stored =
-                StoredView.in(plans.of(part.run().runId()).orElseThrow().body()).orElseThrow();
+                plans.of(part.run().runId()).orElseThrow().document().view().orElseThrow();
         return Json.read("the plan of a child run", stored.whole(), PlanView.class);
     }
 }

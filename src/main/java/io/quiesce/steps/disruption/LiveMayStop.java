@@ -6,8 +6,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
@@ -86,7 +86,7 @@ final class LiveMayStop implements MayStop {
             return Optional.empty();
         }
         FailureReason reason = javaStack(RunScope.of(context))
-                .map(stack -> stack.reasonFor(obstacles))
+                .map(stack -> stack.failureReasonOf(obstacles))
                 .orElse(CANNOT_SPARE);
         return Optional.of(
                 pollOr(context, () -> refusal(context, reason, step, nodes, Finding.sentences(obstacles, MAX_NAMED))));
@@ -141,7 +141,7 @@ final class LiveMayStop implements MayStop {
         Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
         return javaStack(scope)
                 .map(stack -> unaccepted(
-                        stack.obstacles(context, going),
+                        stack.findObstaclesToStopping(context, going),
                         approved.map(StoredPlan::findings).orElse(List.of())))
                 .orElseGet(() -> checks.obstacles(context, nodes, approved));
     }

@@ -8,6 +8,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.remote.hosts.CheckOutput;
+import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
@@ -16,7 +17,6 @@ import io.quiesce.runbooks.files.UnusableScript;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.RunScripts;
-import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.RunScope;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,7 +75,7 @@ final class MayStopScript {
         List<String> drawn = acts.stream()
                 .filter(act -> act.script("command").isPresent())
                 .filter(act ->
-                        act.input("ask").equals("first") || act.input("atOnce").equals(CommandPace.ANY))
+                        act.input("ask").equals("first") || act.input("atOnce").equals(CommandSpec.ANY))
                 .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
                 .distinct()
                 .toList();

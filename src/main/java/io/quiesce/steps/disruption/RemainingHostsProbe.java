@@ -7,7 +7,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;

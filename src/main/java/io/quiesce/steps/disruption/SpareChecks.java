@@ -8,10 +8,9 @@ import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.planning.PlanBody;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +119,7 @@ final class SpareChecks {
     }
 
     private static List<RecordedCheck> checksOf(StoredPlan plan) {
-        return PlanBody.checks(plan.body()).stream()
+        return plan.document().checks().stream()
                 .filter(check -> check.id().startsWith(ID))
                 .toList();
     }

@@ -1,6 +1,8 @@
 package io.quiesce.steps.drawn;
 
 import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
@@ -9,7 +11,6 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
@@ -38,7 +39,7 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     pattern = CommandPace.PATTERN,
                     message = CommandPace.MISMATCH,
-                    defaultValue = CommandPace.ALL),
+                    defaultValue = CommandSpec.ALL),
             @Described.Input(
                     name = "command",
                     label = "Command",
@@ -141,8 +142,6 @@ public final class ActByCommand implements Step {
     @Override
     public Outcome run(StepContext context) {
         Map<String, String> given = new TreeMap<>(context.inputs());
-        // calls of earlier releases do not say, and always make a change
-        given.putIfAbsent("acts", "yes");
         given.replace("onFailure", ASK, "raise");
         return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND, name -> GivenByCall.ANSWER);
     }

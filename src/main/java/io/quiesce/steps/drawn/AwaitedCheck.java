@@ -2,10 +2,10 @@ package io.quiesce.steps.drawn;
 
 import static java.util.stream.Collectors.joining;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.steps.drain.DrainRow;
-import io.quiesce.steps.support.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.core.basics.Durations;
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
@@ -21,14 +22,12 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
-import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,9 +56,6 @@ public record CommandOrder(
         boolean acts,
         CommandPace pace,
         ExpectedResult expected) {
-
-    /** The placeholder for the name of the target node. */
-    public static final String EACH = "each";
 
     /** The longest that one call waits for an act before the step polls again. No thread is held for hours. */
     private static final Duration SLICE = Duration.ofMinutes(1);
@@ -114,10 +110,9 @@ public record CommandOrder(
 
     /** Fills in the placeholders of a line for one node. */
     String filled(String line, Target target) {
-        Map<String, List<String>> here = new HashMap<>(values);
-        here.put(EACH, List.of(target.node()));
+
         try {
-            return FilledLine.of(line).with(here);
+            return FilledLine.of(line).forNode(target.node(), values);
         } catch (IllegalArgumentException unusable) {
             throw refusal(INVALID_INPUT, CommandInputs.lineFault(line, unusable));
         }

@@ -4,6 +4,8 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.steps.support.CommandInputs;
@@ -30,14 +32,16 @@ final class CommandOrderReader {
      * @param values the values of the placeholders, by name
      * @throws StepRefused if an input is missing or invalid; nothing is sent then
      */
-    static CommandOrder read(StepContext context, RunScope scope, Map<String, List<String>> values) {
-        boolean acts = isFirstOf(context.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
-        List<Target> targets = targets(context.inputs().getOrDefault("nodes", ""), scope);
-        String line = line(context.inputs().getOrDefault("command", ""));
+    static CommandOrder read(StepContext context, CommandSpec spec, RunScope scope, Map<String, List<String>> values) {
+        requireOneOf(context.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
+        boolean acts = spec.kind() == StepKind.change;
+        List<Target> targets = targets(spec.nodes(), scope);
+        String line = line(spec.command());
         Duration within = within(context.inputs().getOrDefault("within", "PT1M"), acts);
         Set<Integer> exitCodes = exitCodes(context.inputs().getOrDefault("exitCodes", "0"));
-        boolean raises = isFirstOf(context.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note");
-        CommandPace pace = pace(context, scope);
+        boolean raises = requireOneOf(context.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note")
+                .equals("raise");
+        CommandPace pace = pace(spec, scope);
         String how = matching("answer", context.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
         Optional<String> keepAs = unlessBlank(context.inputs().get("keepAs")).map(String::strip);
         ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
@@ -50,13 +54,12 @@ final class CommandOrderReader {
         return order;
     }
 
-    private static CommandPace pace(StepContext context, RunScope scope) {
-        String askOn = context.inputs().getOrDefault("askOn", "");
+    private static CommandPace pace(CommandSpec spec, RunScope scope) {
         return new CommandPace(
-                matching("atOnce", context.inputs().getOrDefault("atOnce", CommandPace.ALL), CommandPace.PATTERN),
-                unlessBlank(context.inputs().get("before")).map(CommandOrderReader::line),
-                unlessBlank(context.inputs().get("after")).map(CommandOrderReader::line),
-                askOn.isBlank() ? List.of() : targets(askOn, scope));
+                matching("atOnce", spec.pace(), CommandPace.PATTERN),
+                unlessBlank(spec.before()).map(CommandOrderReader::line),
+                unlessBlank(spec.after()).map(CommandOrderReader::line),
+                spec.askOn().isEmpty() ? List.of() : targets(spec.askOn(), scope));
     }
 
     private static Optional<String> unlessBlank(@Nullable String text) {
@@ -115,11 +118,10 @@ final class CommandOrderReader {
         return value;
     }
 
-    /** Returns true for {@code one} and false for {@code other}, and refuses any other word. */
-    private static boolean isFirstOf(String word, String input, String one, String other) {
+    private static String requireOneOf(String word, String input, String one, String other) {
         if (!word.equals(one) && !word.equals(other)) {
             throw refusal("'%s' is '%s', expected %s or %s.".formatted(input, word, one, other));
         }
-        return word.equals(one);
+        return word;
     }
 }

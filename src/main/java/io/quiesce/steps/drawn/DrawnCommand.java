@@ -4,18 +4,19 @@ import static io.quiesce.steps.support.StepFailureReason.ANSWERS_DIFFER;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ public final class DrawnCommand {
 
     private final RunValues values;
     private final CommandTurns turns;
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final DeployedScripts scripts;
     private final SkippedHosts skipped;
     private final MayStop mayStop;
@@ -44,7 +45,7 @@ public final class DrawnCommand {
     DrawnCommand(
             RunValues values,
             CommandTurns turns,
-            AnyPlan plans,
+            PlanCheck plans,
             DeployedScripts scripts,
             SkippedHosts skipped,
             MayStop mayStop,
@@ -66,7 +67,7 @@ public final class DrawnCommand {
      */
     Outcome run(StepContext context, String bean, UnaryOperator<String> variable) {
         return askUnlessBegun(context, Step.nameOf(RunCommand.class), disrupted(context))
-                .orElseGet(() -> send(context, variable, () -> plans.require(context, bean)));
+                .orElseGet(() -> send(context, bean, variable, () -> plans.requirePlanned(context, bean)));
     }
 
     /** Sends the change of an earlier step again, to these nodes together, as the work of the step {@code stopAgain}. */
@@ -78,8 +79,9 @@ public final class DrawnCommand {
         return askUnlessBegun(context, change.name(), targets)
                 .orElseGet(() -> send(
                         context.with(inputs),
+                        SharedSteps.RUN_COMMAND,
                         UnaryOperator.identity(),
-                        () -> plans.require(context, SharedSteps.STOP_AGAIN)));
+                        () -> plans.requirePlanned(context, SharedSteps.STOP_AGAIN)));
     }
 
     /** Returns the nodes that the property {@code disrupts} of the step names. */
@@ -110,9 +112,10 @@ public final class DrawnCommand {
                 : mayStop.ask(context, step, going);
     }
 
-    private Outcome send(StepContext context, UnaryOperator<String> variable, Runnable requirePlanned) {
+    private Outcome send(StepContext context, String bean, UnaryOperator<String> variable, Runnable requirePlanned) {
         RunScope scope = RunScope.of(context);
-        CommandOrder order = CommandOrderReader.read(context, scope, values.of(scope))
+        CommandOrder order = CommandOrderReader.read(
+                        context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope))
                 .without(scope.leaveOut())
                 .withoutSkipped(skipped.of(context.runId()));
         if (order.targets().isEmpty()) {

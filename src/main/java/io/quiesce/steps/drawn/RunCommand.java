@@ -1,5 +1,7 @@
 package io.quiesce.steps.drawn;
 
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
@@ -8,7 +10,6 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
-import io.quiesce.steps.support.SharedSteps;
 import org.springframework.stereotype.Component;
 
 /**
@@ -93,7 +94,7 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     pattern = CommandPace.PATTERN,
                     message = CommandPace.MISMATCH,
-                    defaultValue = CommandPace.ALL),
+                    defaultValue = CommandSpec.ALL),
             @Described.Input(
                     name = "before",
                     label = "Check before each node",

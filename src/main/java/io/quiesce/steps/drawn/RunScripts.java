@@ -53,7 +53,7 @@ public final class RunScripts {
 
     /** The step's runner, which also brings a script to the node if a command begins with its name. */
     public CommandRunner runner() {
-        return new WithScripts();
+        return context.runner().sendingThrough(this::runWithScript);
     }
 
     /**
@@ -106,26 +106,11 @@ public final class RunScripts {
         return new ScriptCall(script, variables);
     }
 
-    private final class WithScripts implements CommandRunner {
-
-        @Override
-        public CommandResult run(Target target, Command command) {
-            Command whole = scripts.calledBy(command.line())
-                    .map(script -> command.withScript(call(script, target)))
-                    .orElse(command);
-            boolean isUndescribed =
-                    whole.kind().isAct() && whole.purpose().text().isEmpty();
-            return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
-        }
-
-        @Override
-        public void forget(Target target, String id) {
-            context.runner().forget(target, id);
-        }
-
-        @Override
-        public CommandResult stop(Target target, String idPrefix) {
-            return context.runner().stop(target, idPrefix);
-        }
+    private CommandResult runWithScript(Target target, Command command) {
+        Command whole = scripts.calledBy(command.line())
+                .map(script -> command.withScript(call(script, target)))
+                .orElse(command);
+        boolean isUndescribed = whole.kind().isAct() && whole.purpose().text().isEmpty();
+        return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
     }
 }

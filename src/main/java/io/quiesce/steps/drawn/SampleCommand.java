@@ -5,6 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -14,6 +15,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.remote.hosts.CheckOutput;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
@@ -27,14 +30,12 @@ import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.CommandInputs;
-import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,7 +161,7 @@ final class SampleCommand implements Step {
     public Outcome run(StepContext context) {
         RunScope scope = RunScope.of(context);
         List<Target> chosen = nodes.of(context, scope);
-        String line = context.input("command");
+        String line = specOf(context).command();
         Map<String, List<String>> placeholders = values.of(scope);
         RunScripts scripts = deployed.of(context);
         Function<Target, CommandResult> ask =
@@ -185,11 +186,14 @@ final class SampleCommand implements Step {
         return poll.outcome(chosen.size());
     }
 
+    private static CommandSpec specOf(StepContext context) {
+        return CommandSpec.of(SharedSteps.SAMPLE_COMMAND, context.inputs());
+    }
+
     private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
-        Map<String, List<String>> here = new HashMap<>(placeholders);
-        here.put(CommandOrder.EACH, List.of(target.node()));
+
         try {
-            return Command.read("wait-until", FilledLine.of(line).with(here), DEADLINE);
+            return Command.read("wait-until", FilledLine.of(line).forNode(target.node(), placeholders), DEADLINE);
         } catch (IllegalArgumentException unusable) {
             throw refusal(line, CommandInputs.lineFault(line, unusable));
         }
@@ -227,8 +231,7 @@ final class SampleCommand implements Step {
         }
 
         boolean asksEvery() {
-            return context.inputs().containsKey("ask")
-                    && !"first".equals(context.inputs().get("ask"));
+            return specOf(context).asksEveryNode();
         }
 
         /** An unreadable answer counts, so that {@link #add} reports it. */
@@ -344,7 +347,7 @@ final class SampleCommand implements Step {
         }
 
         private String line() {
-            return context.input("command");
+            return specOf(context).command();
         }
     }
 }

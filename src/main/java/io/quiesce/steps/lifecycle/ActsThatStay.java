@@ -2,9 +2,9 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.record.transcript.Transcript.ActLine;
-import io.quiesce.steps.planning.DrawnPlan;
-import io.quiesce.steps.planning.DrawnRow;
-import io.quiesce.steps.planning.RowMark;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.RowMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

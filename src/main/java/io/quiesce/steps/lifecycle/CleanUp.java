@@ -93,7 +93,7 @@ final class CleanUp {
 
     private List<Target> nodesThatMayBeOn(String runId) {
         Set<String> off = new HashSet<>(records.off(runId));
-        stacks.forEach(stack -> off.addAll(stack.stopped(runId)));
+        stacks.forEach(stack -> off.addAll(stack.nodesSwitchedOff(runId)));
         return transcript.targets(runId).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();

@@ -43,7 +43,7 @@ final class CleanUpDeletedRun implements Step {
     public Outcome run(StepContext context) {
         String runId = context.runId();
         Optional<String> noWayBack = stacks.stream()
-                .flatMap(stack -> stack.noWayBack(runId).stream())
+                .flatMap(stack -> stack.pointOfNoReturnOf(runId).stream())
                 .findFirst();
         if (noWayBack.isPresent()) {
             leases.keepAsEffectUnknown(runId);

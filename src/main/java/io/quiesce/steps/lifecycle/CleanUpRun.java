@@ -3,13 +3,12 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.planning.DrawnRow;
-import io.quiesce.steps.planning.PlanBody;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +78,8 @@ final class CleanUpRun implements Step {
     }
 
     private Optional<String> actsThatStay(String runId) {
-        Optional<List<DrawnRow>> rows = plans.of(runId).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        Optional<List<DrawnRow>> rows =
+                plans.of(runId).map(kept -> kept.document().rows());
         return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(runId));
     }
 

@@ -9,6 +9,7 @@ import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.RunOver;
 import io.quiesce.steps.applications.HaltApplications;
@@ -16,7 +17,6 @@ import io.quiesce.steps.applications.StartApplications;
 import io.quiesce.steps.drawn.ActByCommand;
 import io.quiesce.steps.drawn.RunCommand;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.switching.ShutDownHosts;
@@ -66,7 +66,7 @@ final class KeepDebts implements RunOver {
     @Override
     public void over(String runId) {
         for (StackSupport stack : stacks) {
-            stack.owed(runId).forEach(debt -> debts.keep(runId, debt));
+            stack.debtsOf(runId).forEach(debt -> debts.keep(runId, debt));
             stack.keepCautions(runId);
         }
         Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));

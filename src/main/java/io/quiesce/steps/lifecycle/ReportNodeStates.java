@@ -88,7 +88,7 @@ final class ReportNodeStates implements Step {
         debts.keep(context.runId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
         debts.keep(context.runId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
         List<String> machinesOff = new ArrayList<>();
-        stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(context, presences)));
+        stacks.forEach(stack -> machinesOff.addAll(stack.findGuestsThatAreOff(context, presences)));
         debts.keep(context.runId(), DebtKind.MACHINES_OFF, machinesOff);
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
@@ -12,7 +13,6 @@ import io.quiesce.run.lease.Leases;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.runbooks.RunOver;
-import io.quiesce.steps.support.Excerpt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -139,7 +139,7 @@ final class TakeLease implements JavaDelegate {
     private final ChildRuns children;
     private final Inventory inventory;
     private final InventoryInForce inForce;
-    private final SecondPersonGuard secondPerson;
+    private final SecondPersonStart secondPerson;
     private final StartRights rights;
     private final AuditLog audit;
     private final SiteClusters siteClusters;
@@ -156,7 +156,7 @@ final class TakeLease implements JavaDelegate {
             ChildRuns children,
             Inventory inventory,
             InventoryInForce inForce,
-            SecondPersonGuard secondPerson,
+            SecondPersonStart secondPerson,
             StartRights rights,
             AuditLog audit,
             SiteClusters siteClusters) {

@@ -6,7 +6,7 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;

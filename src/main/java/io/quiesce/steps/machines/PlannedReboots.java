@@ -10,12 +10,12 @@ import io.quiesce.remote.hosts.RebootNeed;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ final class PlannedReboots {
         Set<String> used = new HashSet<>();
         for (DrawnAct act : acts) {
             boolean oneAnswers =
-                    act.input("ask").equals("first") || act.input("atOnce").equals(CommandPace.ANY);
+                    act.input("ask").equals("first") || act.input("atOnce").equals(CommandSpec.ANY);
             scope.remainingNodes(act.input("nodes")).stream()
                     .limit(oneAnswers ? CANDIDATES : all.size())
                     .forEach(used::add);

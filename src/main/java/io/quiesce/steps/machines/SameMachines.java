@@ -11,12 +11,12 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.remote.hosts.RebootCommands;
+import io.quiesce.run.gate.MachineCheck;
 import io.quiesce.run.lease.MachineLocks;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.SeenMachine;
-import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
  * has not rebooted unexpectedly. Before the first change of a step, all nodes of the run are checked for reboots.
  */
 @Component
-final class SameMachines implements ActGuard {
+final class SameMachines implements MachineCheck {
 
     private final NodeMachines machines;
     private final MachineLocks locks;
@@ -48,7 +48,7 @@ final class SameMachines implements ActGuard {
 
     @Override
     public CommandRunner guarded(StepContext context, Step step) {
-        return new Guarded(context, canAsk(step));
+        return context.runner().sendingThrough(new Guarded(context, canAsk(step))::run);
     }
 
     /** Diagrams lead no failure of the clean-up or the health check to a person. The next step asks in their place. */
@@ -58,7 +58,7 @@ final class SameMachines implements ActGuard {
     }
 
     /** The runner of one round of a step, shared by the threads of its nodes. */
-    private final class Guarded implements CommandRunner {
+    private final class Guarded {
 
         private final StepContext context;
         private final String runId;
@@ -77,8 +77,7 @@ final class SameMachines implements ActGuard {
             this.canAsk = canAsk;
         }
 
-        @Override
-        public CommandResult run(Target target, Command command) {
+        CommandResult run(Target target, Command command) {
             if (!command.kind().isAct()) {
                 return runner.run(target, command);
             }
@@ -169,16 +168,6 @@ final class SameMachines implements ActGuard {
                 reboots.withdrawRequest(runId, target.node());
             }
             return result;
-        }
-
-        @Override
-        public void forget(Target target, String id) {
-            runner.forget(target, id);
-        }
-
-        @Override
-        public CommandResult stop(Target target, String idPrefix) {
-            return runner.stop(target, idPrefix);
         }
     }
 }

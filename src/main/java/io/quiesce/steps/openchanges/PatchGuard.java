@@ -14,7 +14,7 @@ import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.HeldActs;
-import io.quiesce.run.step.ActGuard;
+import io.quiesce.run.gate.MachineCheck;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
  * being rebooted or shut down. Thread-safe.
  */
 @Component
-final class PatchGuard implements ActGuard {
+final class PatchGuard implements MachineCheck {
 
     /** The short id of the command that patches a node. */
     private static final String PATCH = "patch";
@@ -47,10 +47,10 @@ final class PatchGuard implements ActGuard {
 
     @Override
     public CommandRunner guarded(StepContext context, Step step) {
-        return new Guarded(context);
+        return context.runner().sendingThrough(new Guarded(context)::run);
     }
 
-    private final class Guarded implements CommandRunner {
+    private final class Guarded {
 
         private final StepContext context;
 
@@ -58,8 +58,7 @@ final class PatchGuard implements ActGuard {
             this.context = context;
         }
 
-        @Override
-        public CommandResult run(Target target, Command command) {
+        CommandResult run(Target target, Command command) {
             if (!command.kind().isAct() && !Power.isChange(command)) {
                 return context.runner().run(target, command);
             }
@@ -151,16 +150,6 @@ final class PatchGuard implements ActGuard {
 
         private void close(Target target, String id) {
             changes.close(context, target.node(), OpenChange.PATCH, id);
-        }
-
-        @Override
-        public void forget(Target target, String id) {
-            context.runner().forget(target, id);
-        }
-
-        @Override
-        public CommandResult stop(Target target, String idPrefix) {
-            return context.runner().stop(target, idPrefix);
         }
     }
 }

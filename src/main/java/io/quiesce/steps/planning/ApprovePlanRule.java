@@ -4,8 +4,8 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
@@ -48,7 +48,7 @@ final class ApprovePlanRule implements DecisionRule {
     }
 
     private static List<Finding> blocking(StoredPlan kept) {
-        return PlanBody.findings(kept.body()).stream()
+        return kept.document().findings().stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
     }
@@ -57,7 +57,7 @@ final class ApprovePlanRule implements DecisionRule {
     public Optional<String> needsSecondPerson(String runId, String choice) {
         boolean givesUpFlush = choice.equals(APPROVE)
                 && plans.of(runId).stream()
-                        .flatMap(kept -> PlanBody.findings(kept.body()).stream())
+                        .flatMap(kept -> kept.document().findings().stream())
                         .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
         return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
     }

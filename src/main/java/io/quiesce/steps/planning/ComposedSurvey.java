@@ -1,9 +1,10 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.Surveyed;
+import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanChange;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package io.quiesce.steps.planning;
 
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,11 +1,15 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.runbooks.approval.DrawnStep;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.PlannedScript;
-import io.quiesce.runbooks.approval.ShownFinding;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.DrawnStep;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.PlannedScript;
+import io.quiesce.run.plan.RowMark;
+import io.quiesce.run.plan.RowStatus;
+import io.quiesce.run.plan.ShownFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

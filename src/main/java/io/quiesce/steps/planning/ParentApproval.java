@@ -8,9 +8,12 @@ import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.lease.PlannedChild;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
-import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.plan.PlanChanges;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.StandingApproval;
 import java.util.ArrayList;
@@ -18,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** The approval of a series covers a child whose fresh plan stays within the plan that was approved for it. */
@@ -30,7 +32,7 @@ public final class ParentApproval implements StandingApproval {
     private final ChildRuns children;
     private final Plans plans;
     private final NodeMachines machines;
-    private final ObjectProvider<Map<String, PlanSurvey>> surveys;
+    private final PlanTypes surveys;
     private final Transcript transcript;
     private final DeployedDiagram diagrams;
 
@@ -38,7 +40,7 @@ public final class ParentApproval implements StandingApproval {
             ChildRuns children,
             Plans plans,
             NodeMachines machines,
-            ObjectProvider<Map<String, PlanSurvey>> surveys,
+            PlanTypes surveys,
             Transcript transcript,
             DeployedDiagram diagrams) {
         this.children = children;
@@ -77,7 +79,7 @@ public final class ParentApproval implements StandingApproval {
                 .filter(plan -> plan.hash().equals(planned.hash()))
                 .orElse(null);
         StoredPlan now = plans.of(child.id()).orElseThrow();
-        PlanSurvey survey = surveys.getObject().get(now.survey());
+        PlanSurvey survey = surveys.surveyOf(now).orElse(null);
         if (agreed == null || survey == null) {
             return differs(child, "The approved plan is no longer stored.");
         }
@@ -88,9 +90,10 @@ public final class ParentApproval implements StandingApproval {
         }
         Class<? extends Surveyed> type = survey.plan();
         List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
-        changes.addAll(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(now.body())));
         changes.addAll(
-                PlanChanges.beyond(PlanBody.wholePlan(agreed.body(), type), PlanBody.wholePlan(now.body(), type)));
+                PlanChanges.ofChecks(agreed.document().checks(), now.document().checks()));
+        changes.addAll(
+                PlanChanges.beyond(agreed.document().work(type), now.document().work(type)));
         changes.addAll(PlanChanges.neverAccepted(
                 planned.onlyNoted(),
                 now.findings().stream()

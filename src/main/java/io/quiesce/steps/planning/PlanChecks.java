@@ -2,10 +2,12 @@ package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
-import io.quiesce.runbooks.approval.PlanCompletion;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.run.plan.PlanCompletion;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.plan.StoredView;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -16,10 +18,12 @@ final class PlanChecks implements PlanCompletion {
 
     private final Plans plans;
     private final CheckResults results;
+    private final PlanTypes types;
 
-    PlanChecks(Plans plans, CheckResults results) {
+    PlanChecks(Plans plans, CheckResults results, PlanTypes types) {
         this.plans = plans;
         this.results = results;
+        this.types = types;
     }
 
     @Override
@@ -31,11 +35,10 @@ final class PlanChecks implements PlanCompletion {
     }
 
     private StoredView add(List<RecordedCheck> checks, StoredPlan plan) {
-        String withoutChecks = PlanBody.hashWithoutChecks(plan.body()).orElse(plan.hash());
-        String body = PlanBody.withChecks(plan.body(), checks, withoutChecks);
-        String hash = PlanBody.coveringChecks(withoutChecks, body);
-        StoredView view = StoredView.in(body).orElseThrow().withChecks(checks, hash);
-        plans.amend(plan.runId(), hash, view.addedTo(body));
+        PlanDocument document =
+                plan.document().withChecks(checks).signed(types.typeOf(plan).orElseThrow());
+        StoredView view = document.view().orElseThrow();
+        plans.amend(plan.runId(), view.hash(), document.text());
         return view;
     }
 }

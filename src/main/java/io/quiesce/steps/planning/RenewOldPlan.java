@@ -1,24 +1,29 @@
 package io.quiesce.steps.planning;
 
-import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+import static io.quiesce.run.gate.GateRefusal.PLAN_NOT_APPROVED;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lease.AgreedPlan;
 import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.AgreedPlan;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.plan.PlanChanges;
+import io.quiesce.run.plan.PlanCompletion;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.ReleasedRows;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.plan.WholePlan;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanChange;
-import io.quiesce.runbooks.approval.PlanCompletion;
-import io.quiesce.runbooks.approval.StoredView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +48,7 @@ final class RenewOldPlan implements Step {
 
     private final Plans plans;
     private final NodeMachines machines;
-    private final Map<String, PlanSurvey> surveys;
+    private final PlanTypes surveys;
     private final PlanSettings settings;
     private final RepeatedChecks checks;
     private final PlanCompletion completion;
@@ -51,13 +56,13 @@ final class RenewOldPlan implements Step {
     RenewOldPlan(
             Plans plans,
             NodeMachines machines,
-            Map<String, PlanSurvey> surveys,
+            PlanTypes surveys,
             PlanSettings settings,
             RepeatedChecks checks,
             PlanCompletion completion) {
         this.plans = plans;
         this.machines = machines;
-        this.surveys = Map.copyOf(surveys);
+        this.surveys = surveys;
         this.settings = settings;
         this.checks = checks;
         this.completion = completion;
@@ -74,7 +79,7 @@ final class RenewOldPlan implements Step {
         if (agreed.isEmpty()) {
             return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         }
-        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
+        PlanSurvey survey = surveys.surveyOf(plan).orElse(null);
         if (survey == null) {
             context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
@@ -94,7 +99,7 @@ final class RenewOldPlan implements Step {
     }
 
     private boolean isFresh(StoredPlan plan, Instant now) {
-        Stream<Instant> ofChecks = PlanBody.checks(plan.body()).stream().map(RecordedCheck::checkedAt);
+        Stream<Instant> ofChecks = plan.document().checks().stream().map(RecordedCheck::checkedAt);
         return Stream.concat(Stream.of(plan.madeAt()), ofChecks)
                 .allMatch(made -> Duration.between(made, now).compareTo(settings.freshFor()) < 0);
     }
@@ -111,10 +116,11 @@ final class RenewOldPlan implements Step {
 
     private Outcome renew(StepContext context, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
         String runId = context.runId();
-        String body = storedPlan(runId).body();
-        WholePlan now = PlanBody.wholePlan(body, survey.plan());
-        WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
-        List<PlanChange> changes = new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.body()), ownChecks(body)));
+        PlanDocument fresh = storedPlan(runId).document();
+        WholePlan now = fresh.work(survey.plan());
+        WholePlan before = agreed.document().work(survey.plan());
+        List<PlanChange> changes =
+                new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.document()), ownChecks(fresh)));
         if (survey instanceof ComposedSurvey composed) {
             changes.addAll(composed.changesOfParts(before.plan(), now.plan()));
             changes.addAll(PlanChanges.between(
@@ -122,8 +128,8 @@ final class RenewOldPlan implements Step {
                     new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
         } else {
             // an earlier release listed less of the same diagram, which is no change of the plan
-            boolean isOnlyLonger =
-                    !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
+            boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
+                    && ReleasedRows.areSame(before.drawn(), now.drawn());
             changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
         }
         String verdict = verdict(agreed, changes.size());
@@ -138,8 +144,8 @@ final class RenewOldPlan implements Step {
                         failure(PLAN_OUTDATED, verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
     }
 
-    private static List<RecordedCheck> ownChecks(String body) {
-        return PlanBody.checks(body).stream()
+    private static List<RecordedCheck> ownChecks(PlanDocument plan) {
+        return plan.checks().stream()
                 .filter(check -> !check.id().startsWith(ComposedSurvey.PART_CHECK))
                 .toList();
     }
@@ -161,10 +167,10 @@ final class RenewOldPlan implements Step {
     private Outcome.Done withChanges(
             String runId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
         StoredPlan plan = storedPlan(runId);
-        StoredView view = StoredView.in(plan.body()).orElseThrow().withChanges(agreed.by(), changes);
-        plans.keep(runId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
+        PlanDocument document = plan.document().withView(view -> view.withChanges(agreed.by(), changes));
+        plans.keep(runId, cluster, plan.hash(), document.text(), Objects.requireNonNull(plan.survey()));
         Map<String, Object> shown = new HashMap<>(surveyed.shown());
-        shown.put("planView", view.forForm(runId));
+        shown.put("planView", document.view().orElseThrow().forForm(runId));
         return new Outcome.Done(surveyed.variables(), shown);
     }
 }

@@ -1,6 +1,9 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.RowMark;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DiagramDifference;
 import java.util.ArrayDeque;

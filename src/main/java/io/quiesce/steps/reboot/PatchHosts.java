@@ -19,6 +19,7 @@ import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.lease.NodeReboots.Baseline;
@@ -30,7 +31,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.StackPackages;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RebootOption;
@@ -62,7 +62,7 @@ final class PatchHosts implements Step {
     private static final int SHOWN_LINES = 20;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final RebootNodes nodes;
     private final NodeReboots reboots;
     private final SentChanges changes;
@@ -73,7 +73,7 @@ final class PatchHosts implements Step {
     private final PatchKill kill;
 
     PatchHosts(
-            AnyPlan plans,
+            PlanCheck plans,
             RebootNodes nodes,
             NodeReboots reboots,
             SentChanges changes,
@@ -95,7 +95,7 @@ final class PatchHosts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.of(context.runId()); // throws unless the plan is approved
+        plans.requireApproved(context.runId());
         if (context.round() == 0) {
             turn.continueEarlierRuns(context, nodes.of(context));
         }

@@ -17,11 +17,13 @@ import io.quiesce.remote.hosts.RebootNeed;
 import io.quiesce.run.execution.HeldActs;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -30,12 +32,10 @@ import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.machines.Reboots;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RebootOption;
-import io.quiesce.steps.support.SharedSteps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,7 +72,7 @@ final class RebootHosts implements Step {
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final RebootNodes nodes;
     private final NodeReboots records;
     private final NodeMachines machines;
@@ -85,7 +85,7 @@ final class RebootHosts implements Step {
     private final SeriesTurn turn;
 
     RebootHosts(
-            AnyPlan plans,
+            PlanCheck plans,
             RebootNodes nodes,
             NodeReboots records,
             NodeMachines machines,
@@ -112,7 +112,7 @@ final class RebootHosts implements Step {
     @Override
     public Outcome run(StepContext context) {
         if (context.round() == 0) {
-            plans.of(context.runId()); // throws unless the plan is approved; the guards check each change again
+            plans.requireApproved(context.runId());
         }
         List<Target> chosen = nodes.of(context);
         Optional<Outcome> unfinished =
@@ -235,7 +235,7 @@ final class RebootHosts implements Step {
 
         private void request(Map<Target, Boot> due) {
             if (!due.isEmpty()) {
-                plans.require(context, SharedSteps.REBOOT_HOSTS);
+                plans.requirePlanned(context, SharedSteps.REBOOT_HOSTS);
             }
             due.forEach((target, boot) -> {
                 // a request that is sent again keeps its time, or the wait for it would never end

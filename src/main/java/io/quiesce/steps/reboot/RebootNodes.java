@@ -3,12 +3,12 @@ package io.quiesce.steps.reboot;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class RebootNodes {
             }
         }
         return stacks.stream()
-                .flatMap(stack -> stack.owedBeforeReboot(context, going).stream())
+                .flatMap(stack -> stack.checkRebootPreconditions(context, going).stream())
                 .findFirst()
                 .map(failure -> Outcome.disturbed(
                         failure.about(step, going.stream().map(Target::node).toList())))

@@ -2,6 +2,7 @@ package io.quiesce.steps.reboot;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.step.Described;
@@ -11,7 +12,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DrawnCommand;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;
@@ -36,7 +36,7 @@ final class StopAgain implements Step {
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final DrawnCommand command;
-    private final AnyPlan plans;
+    private final PlanCheck plans;
 
     StopAgain(
             RebootNodes nodes,
@@ -44,7 +44,7 @@ final class StopAgain implements Step {
             DeployedDiagram diagrams,
             SentSteps steps,
             DrawnCommand command,
-            AnyPlan plans) {
+            PlanCheck plans) {
         this.nodes = nodes;
         this.reboots = reboots;
         this.diagrams = diagrams;
@@ -55,7 +55,7 @@ final class StopAgain implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.of(context.runId()); // throws unless the plan is approved
+        plans.requireApproved(context.runId());
         Optional<DrawnAct> stop = RebootOption.PATCH.isOn(context.lease().settings())
                 ? DrawnDisruption.repeatedBy(
                         steps.pathOf(context.workId()),

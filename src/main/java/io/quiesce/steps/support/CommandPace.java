@@ -1,6 +1,7 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.run.plan.CommandSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +15,6 @@ import java.util.Optional;
  */
 public record CommandPace(String atOnce, Optional<String> before, Optional<String> after, List<Target> askedOn) {
 
-    public static final String ALL = "all";
-    public static final String ANY = "any";
     public static final String PATTERN = "all|any|[1-9][0-9]{0,3}";
     public static final String MISMATCH = "is neither all, any nor a number";
 
@@ -25,7 +24,7 @@ public record CommandPace(String atOnce, Optional<String> before, Optional<Strin
 
     /** Whether one node is enough. */
     public boolean isAny() {
-        return atOnce.equals(ANY);
+        return atOnce.equals(CommandSpec.ANY);
     }
 
     /** The nodes whose turn it is; none when all had theirs. */
@@ -36,7 +35,7 @@ public record CommandPace(String atOnce, Optional<String> before, Optional<Strin
         List<Target> left = targets.stream()
                 .filter(target -> !progress.done().contains(target.node()))
                 .toList();
-        return atOnce.equals(ALL) ? left : left.subList(0, Math.min(left.size(), Integer.parseInt(atOnce)));
+        return atOnce.equals(CommandSpec.ALL) ? left : left.subList(0, Math.min(left.size(), Integer.parseInt(atOnce)));
     }
 
     /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */

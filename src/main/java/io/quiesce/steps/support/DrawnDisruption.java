@@ -2,6 +2,7 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class DrawnDisruption {
         return acts.stream()
                 .takeWhile(act -> !act.path().equals(path))
                 .filter(act -> act.property(REPEAT_AFTER_PATCH).equals(Optional.of("true")))
-                .filter(act -> act.step().sendsCommand() && SharedSteps.kindOf(act) == StepKind.change)
+                .filter(act -> act.step().sendsCommand() && act.spec().kind() == StepKind.change)
                 .reduce((earlier, later) -> later);
     }
 }

@@ -3,6 +3,7 @@ package io.quiesce.steps.support;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.RebootSettings;
+import io.quiesce.run.plan.SharedSteps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

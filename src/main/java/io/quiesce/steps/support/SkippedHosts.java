@@ -8,6 +8,7 @@ import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.rules.model.DrawnAct;

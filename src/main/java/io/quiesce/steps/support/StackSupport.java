@@ -41,7 +41,7 @@ public interface StackSupport {
     }
 
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
-    default Set<String> stopped(String runId) {
+    default Set<String> nodesSwitchedOff(String runId) {
         return Set.of();
     }
 
@@ -51,12 +51,12 @@ public interface StackSupport {
      *
      * @return what speaks against it. A warning counts unless the approved plan covers it; nothing excuses a block
      */
-    default List<Finding> obstacles(StepContext context, Collection<Target> going) {
+    default List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
         return List.of();
     }
 
     /** The reason with which a step fails on these obstacles. Users' diagrams may compare its code. */
-    default FailureReason reasonFor(List<Finding> obstacles) {
+    default FailureReason failureReasonOf(List<Finding> obstacles) {
         return StepFailureReason.CANNOT_SPARE;
     }
 
@@ -64,7 +64,7 @@ public interface StackSupport {
      * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
      * switches nodes off, patches or reboots them. Returns empty if nothing is owed or the run is on another stack.
      */
-    default Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+    default Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
         return Optional.empty();
     }
 
@@ -78,16 +78,16 @@ public interface StackSupport {
         return Optional.empty();
     }
 
-    /** Like {@link #owedBeforeOff}, for a stack that demands more before a patch or a reboot. */
-    default Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
-        return owedBeforeOff(context, going);
+    /** Like {@link #checkPowerOffPreconditions}, for a stack that demands more before a patch or a reboot. */
+    default Optional<Failure> checkRebootPreconditions(StepContext context, Collection<Target> going) {
+        return checkPowerOffPreconditions(context, going);
     }
 
     /**
      * Asks the hosts which nodes go last in a series. Returns a remark for each, by its name; empty if the run is on
      * another stack.
      */
-    default Map<String, String> lastInSeries(StepContext context) {
+    default Map<String, String> findNodesThatGoLast(StepContext context) {
         return Map.of();
     }
 
@@ -100,12 +100,12 @@ public interface StackSupport {
      * Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. Past that
      * point, the clean-up of a deleted run ends none of its processes.
      */
-    default Optional<String> noWayBack(String runId) {
+    default Optional<String> pointOfNoReturnOf(String runId) {
         return Optional.empty();
     }
 
     /** Returns the debts of a finished run from stored records, without asking any host. */
-    default List<Debt> owed(String runId) {
+    default List<Debt> debtsOf(String runId) {
         return List.of();
     }
 
@@ -117,7 +117,7 @@ public interface StackSupport {
      *
      * @param nodes the result of a fresh probe of each node; only nodes that are up are asked
      */
-    default List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
+    default List<String> findGuestsThatAreOff(StepContext context, Map<String, NodePresence> nodes) {
         return List.of();
     }
 }

@@ -4,20 +4,8 @@ import io.quiesce.run.step.FailureReason;
 
 /** Why a step of any stack fails. If nodes fail for different reasons, a failure has that of the first node. */
 public enum StepFailureReason implements FailureReason {
-    /** The run has no plan, or nobody has approved it. */
-    PLAN_NOT_APPROVED,
-    /** The run is plan-only or a status run, so it can send no change. */
-    READ_ONLY_RUN,
-    /** The cluster needs a second person, and nobody has released the edited runbook. */
-    NOT_RELEASED,
-    /** The stored plan or its fingerprint is not the approved one. */
-    PLAN_ALTERED,
-    /** The plan is not for the cluster that the run has locked. */
-    PLAN_FOR_OTHER_CLUSTER,
     /** A new survey found changes since the approval. */
     PLAN_OUTDATED,
-    /** The approved plan does not list what the step would do. */
-    NOT_IN_PLAN,
     /** The step needs a decision that nobody has made, or that nobody has confirmed. */
     NOT_CONFIRMED,
     /** A node has rebooted since the plan was made. */

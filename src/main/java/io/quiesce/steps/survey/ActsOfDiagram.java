@@ -6,19 +6,19 @@ import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.execution.SentSteps.SentPaths;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramCode;
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.planning.DrawnActs;
-import io.quiesce.steps.planning.DrawnPlan;
-import io.quiesce.steps.planning.DrawnRow;
-import io.quiesce.steps.planning.RowStatus;
 import io.quiesce.steps.planning.ShippedDifferences;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +37,7 @@ final class ActsOfDiagram implements DrawnActs {
     private final RunValues values;
     private final SentSteps sentSteps;
     private final StoppedApplications stopped;
+    private final RunbookVersions versions;
 
     ActsOfDiagram(
             Leases leases,
@@ -44,13 +45,15 @@ final class ActsOfDiagram implements DrawnActs {
             DeployedDiagram diagrams,
             RunValues values,
             SentSteps sentSteps,
-            StoppedApplications stopped) {
+            StoppedApplications stopped,
+            RunbookVersions versions) {
         this.stopped = stopped;
         this.leases = leases;
         this.inventory = inventory;
         this.diagrams = diagrams;
         this.values = values;
         this.sentSteps = sentSteps;
+        this.versions = versions;
     }
 
     @Override
@@ -72,13 +75,19 @@ final class ActsOfDiagram implements DrawnActs {
             }
         }
         List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(runId));
-        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings, plan.scripts(), plan.idle());
+        return new DrawnPlan(
+                ShippedDifferences.marked(rows, shipped),
+                findings,
+                plan.scripts(),
+                plan.idle(),
+                plan.javaSteps(),
+                versions.digest(diagrams.versionOf(runId)));
     }
 
     private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAct> acts, SentPaths sent) {
         Map<List<String>, DrawnAct> byPath = acts.stream().collect(Collectors.toMap(DrawnAct::path, act -> act));
         return rows.stream()
-                .map(row -> row.with(RowStatus.of(
+                .map(row -> row.with(DrawnPlanner.statusOf(
                         row, Objects.requireNonNull(byPath.get(row.details().path())), sent)))
                 .toList();
     }

@@ -8,23 +8,27 @@ import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.RebootSettings;
-import io.quiesce.runbooks.approval.PlannedScript;
+import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.SentSteps.SentPaths;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.DrawnRow.Details;
+import io.quiesce.run.plan.DrawnRow.Part;
+import io.quiesce.run.plan.DrawnRow.Review;
+import io.quiesce.run.plan.Permit;
+import io.quiesce.run.plan.PlannedLine;
+import io.quiesce.run.plan.PlannedScript;
+import io.quiesce.run.plan.RowStatus;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
-import io.quiesce.steps.drawn.CommandOrder;
-import io.quiesce.steps.planning.DrawnPlan;
-import io.quiesce.steps.planning.DrawnRow;
-import io.quiesce.steps.planning.DrawnRow.Details;
-import io.quiesce.steps.planning.DrawnRow.Part;
-import io.quiesce.steps.planning.DrawnRow.Review;
 import io.quiesce.steps.support.CommandInputs;
-import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,14 +41,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a {@link DrawnPlan} from the steps of a diagram. Pure. */
 public final class DrawnPlanner {
-
-    /** The inputs that rows show in their own fields. Any other input is listed as a setting. */
-    private static final Set<String> ROW_INPUTS =
-            Set.of("nodes", "atOnce", "ask", "command", "acts", "before", "after", "askOn");
 
     private final List<DrawnAct> acts;
     private final RunScope scope;
@@ -75,7 +76,12 @@ public final class DrawnPlanner {
         acts.forEach(planner::expectAnswer);
         acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
-        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle);
+        Map<String, List<String>> javaSteps = new HashMap<>();
+        acts.stream()
+                .map(DrawnAct::bean)
+                .filter(bean -> !SharedSteps.isListed(bean))
+                .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
+        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "");
     }
 
     private void expectAnswer(DrawnAct act) {
@@ -87,14 +93,16 @@ public final class DrawnPlanner {
     }
 
     private void add(DrawnAct act) {
-        Optional<String> refusal = scope.refusal(act.input("nodes"))
-                .or(() -> act.input("askOn").isEmpty() ? Optional.empty() : scope.refusal(act.input("askOn")))
+        Optional<String> refusal = scope.refusal(act.spec().nodes())
+                .or(() -> act.spec().askOn().isEmpty()
+                        ? Optional.empty()
+                        : scope.refusal(act.spec().askOn()))
                 .or(() -> DrawnDisruption.selectorOf(act).flatMap(scope::refusal));
         if (refusal.isPresent()) {
             findings.add(Finding.blocks(act.name(), DiagramCode.INVALID_NODES, refusal.get()));
         } else if (hasNobodyToAsk(act)) {
             findings.add(Finding.blocks(act.name(), DiagramCode.NOBODY_TO_ASK));
-        } else if (scope.leavesOutAll(act.input("nodes"))) {
+        } else if (scope.leavesOutAll(act.spec().nodes())) {
             findings.add(Finding.informs(act.name(), DiagramCode.ALL_NODES_LEFT_OUT));
         } else {
             addRows(act);
@@ -102,65 +110,107 @@ public final class DrawnPlanner {
     }
 
     private boolean hasNobodyToAsk(DrawnAct act) {
-        boolean needsAnswer = SharedSteps.kindOf(act) != StepKind.change
-                || !act.input("keepAs").isEmpty();
-        return (needsAnswer && scope.leavesOutAll(act.input("nodes"))) || scope.leavesOutAll(act.input("askOn"));
+        boolean needsAnswer =
+                act.spec().kind() != StepKind.change || !act.input("keepAs").isEmpty();
+        return (needsAnswer && scope.leavesOutAll(act.spec().nodes()))
+                || scope.leavesOutAll(act.spec().askOn());
     }
 
+    /**
+     * What a row sends.
+     *
+     * @param what in words, for the approver
+     * @param lines for the gate
+     */
+    private record Sent(String what, List<PlannedLine> lines, boolean hasOwnCommands) {}
+
     private void addRows(DrawnAct act) {
-        if (SharedSteps.isCheck(act.bean()) && act.input("command").equals(RebootSettings.HEALTH_CHECK)) {
+        CommandSpec spec = act.spec();
+        if (spec.kind() == StepKind.check && spec.command().equals(RebootSettings.HEALTH_CHECK)) {
             addHealthCheck(act);
             return;
         }
         switch (act.bean()) {
             case SharedSteps.HALT_APPLICATIONS -> addHalt(act);
             case SharedSteps.START_APPLICATIONS -> addStart(act);
-            case SharedSteps.SHUT_DOWN_HOSTS -> addCommand(act, "shut down", PlannedPower.OFF);
-            case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, "switch on", PlannedPower.ON);
+            case SharedSteps.SHUT_DOWN_HOSTS ->
+                addCommand(act, disruption(act, "shut down", List.of()), PlannedPower.OFF);
+            case SharedSteps.SWITCH_ON_HOSTS ->
+                addCommand(act, new Sent("switch on", List.of(), true), PlannedPower.ON);
             case SharedSteps.PATCH_HOSTS ->
-                linesOf(act, RebootOption.PATCH).ifPresent(lines -> addCommand(act, "patch: " + lines, null));
+                linesOf(act, RebootOption.PATCH)
+                        .ifPresent(
+                                lines -> addCommand(act, disruption(act, "patch: " + words(act, lines), lines), null));
             case SharedSteps.STOP_AGAIN -> addRepetition(act);
             case SharedSteps.REBOOT_HOSTS ->
                 addCommand(
                         act,
                         linesOf(act, RebootOption.ONLY_IF_NEEDED)
-                                .map("reboot if this exits 0: "::concat)
-                                .orElse("reboot"),
+                                .map(lines -> disruption(act, "reboot if this exits 0: " + words(act, lines), lines))
+                                .orElseGet(() -> disruption(act, "reboot", List.of())),
                         null);
             default -> {
-                addCheck(act, Part.BEFORE, fillIn(act, "before"));
-                addCommand(act, fillIn(act, "command"), null);
-                addCheck(act, Part.AFTER, fillIn(act, "after"));
+                addCheck(act, Part.BEFORE, fillIn(act, spec.before(), nodesOf(act)));
+                addCommand(act, fillIn(act, spec.command(), nodesOf(act)), null);
+                addCheck(act, Part.AFTER, fillIn(act, spec.after(), nodesOf(act)));
             }
         }
+    }
+
+    private List<String> nodesOf(DrawnAct act) {
+        return scope.remainingNodes(act.spec().nodes());
+    }
+
+    /** Before it takes a node down, a step halts again the applications that have come back. */
+    private Sent disruption(DrawnAct act, String what, List<PlannedLine> lines) {
+        List<PlannedLine> halts = linesOf(act, scope.cluster().applications(), Application::halt);
+        return new Sent(what, Stream.concat(lines.stream(), halts.stream()).toList(), true);
     }
 
     private void addRepetition(DrawnAct act) {
         DrawnDisruption.repeatedBy(act.path(), acts)
                 .filter(change -> RebootOption.PATCH.isOn(scope.lease().settings()))
-                .ifPresent(change -> addCommand(act, fillIn(change, "command"), null));
+                .ifPresent(
+                        change -> addCommand(act, fillIn(change, change.spec().command(), nodesOf(act)), null));
     }
 
     private void addHealthCheck(DrawnAct act) {
-        String lines = InventoryLines.of(
-                scope.remainingNodes(act.input("nodes")),
-                node -> scope.cluster().rebootOf(node).health());
+        List<PlannedLine> lines = InventoryLines.of(
+                nodesOf(act), node -> scope.cluster().rebootOf(node).health());
         if (!lines.isEmpty()) {
-            addCommand(act, lines, null);
+            addCommand(act, new Sent(words(act, lines), lines, false), null);
         }
     }
 
+    private String words(DrawnAct act, List<PlannedLine> lines) {
+        return InventoryLines.text(lines, nodesOf(act));
+    }
+
     /** Returns empty if the run was started without the option. */
-    private Optional<String> linesOf(DrawnAct act, RebootOption option) {
+    private Optional<List<PlannedLine>> linesOf(DrawnAct act, RebootOption option) {
         return option.isOn(scope.lease().settings())
-                ? Optional.of(InventoryLines.of(
-                        scope.remainingNodes(act.input("nodes")), node -> option.commandOf(scope.cluster(), node)))
+                ? Optional.of(InventoryLines.of(nodesOf(act), node -> option.commandOf(scope.cluster(), node)))
                 : Optional.empty();
+    }
+
+    private List<PlannedLine> linesOf(
+            DrawnAct act, List<Application> applications, Function<Application, String> line) {
+        List<String> nodes = nodesOf(act);
+        return applications.stream()
+                .map(each -> PlannedLine.withoutGaps(
+                        nodes.stream().filter(each::mayRunOn).toList(), line.apply(each)))
+                .filter(planned -> !planned.nodes().isEmpty())
+                .toList();
+    }
+
+    private Sent running(DrawnAct act, List<Application> applications) {
+        return new Sent(
+                lines(applications, Application::running), linesOf(act, applications, Application::running), false);
     }
 
     /** An application step sends nothing to a node on which the inventory allows no application. */
     private void noteIfIdle(DrawnAct act) {
-        List<String> nodes = scope.remainingNodes(act.input("nodes"));
+        List<String> nodes = scope.remainingNodes(act.spec().nodes());
         if (scope.remainingApplications().stream()
                 .noneMatch(each -> nodes.stream().anyMatch(each::mayRunOn))) {
             idle.add(act.path());
@@ -170,20 +220,26 @@ public final class DrawnPlanner {
     private void addHalt(DrawnAct act) {
         noteIfIdle(act);
         List<Application> applications = scope.remainingApplications();
-        addCheck(act, Part.RUNNING, lines(applications, Application::running));
+        addCheck(act, Part.RUNNING, running(act, applications));
         String halting = applications.isEmpty()
                 ? "nothing, for there is no application to halt"
                 : lines(applications, Application::halt);
-        addCommand(act, "halt what runs of: " + halting, null);
+        addCommand(
+                act,
+                new Sent("halt what runs of: " + halting, linesOf(act, applications, Application::halt), false),
+                null);
     }
 
     private void addStart(DrawnAct act) {
         noteIfIdle(act);
         List<Application> applications = new ArrayList<>(scope.remainingApplications());
         Collections.reverse(applications);
-        addCheck(act, Part.RUNNING, lines(applications, Application::running));
+        addCheck(act, Part.RUNNING, running(act, applications));
         String starting = applications.isEmpty() ? "" : ", of: " + lines(applications, Application::start);
-        addCommand(act, DrawnRow.START_APPLICATIONS + starting, null);
+        addCommand(
+                act,
+                new Sent(DrawnRow.START_APPLICATIONS + starting, linesOf(act, applications, Application::start), false),
+                null);
     }
 
     private static String lines(List<Application> applications, Function<Application, String> line) {
@@ -200,27 +256,32 @@ public final class DrawnPlanner {
                 .orElse("");
     }
 
-    private void addCommand(DrawnAct act, String what, @Nullable PlannedPower power) {
-        List<String> settings = act.step().inputs().stream()
-                .filter(input -> !ROW_INPUTS.contains(input.name()))
+    private static Stream<StepInput> otherInputs(DrawnAct act) {
+        return act.step().inputs().stream()
+                .filter(input -> !CommandSpec.INPUTS.contains(input.name()))
                 .filter(input -> !act.input(input.name()).isEmpty())
-                .filter(input -> !act.input(input.name()).equals(input.defaultValue()))
-                .map(input -> "%s = %s".formatted(input.label(), act.input(input.name())))
-                .toList();
-        Details details =
-                details(act, Part.COMMAND, what, settings, act.placement().exceptional() ? null : power);
-        addRow(act, act.input("nodes"), paceOf(act), what, details);
+                .filter(input -> !act.input(input.name()).equals(input.defaultValue()));
     }
 
-    private void addCheck(DrawnAct act, Part part, String line) {
-        if (line.isEmpty()) {
+    private void addCommand(DrawnAct act, Sent sent, @Nullable PlannedPower power) {
+        List<String> settings = otherInputs(act)
+                .map(input -> "%s = %s".formatted(input.label(), act.input(input.name())))
+                .toList();
+        Details details = details(
+                act, Part.COMMAND, sent.what(), settings, act.placement().exceptional() ? null : power);
+        addRow(act, act.spec().nodes(), act.spec().pace(), sent, details);
+    }
+
+    private void addCheck(DrawnAct act, Part part, Sent sent) {
+        if (sent.what().isEmpty()) {
             return;
         }
-        Details details = details(act, part, line, List.of(), null);
-        if (act.input("askOn").isEmpty()) {
-            addRow(act, act.input("nodes"), paceOf(act), line, details);
+        CommandSpec spec = act.spec();
+        Details details = details(act, part, sent.what(), List.of(), null);
+        if (spec.askOn().isEmpty()) {
+            addRow(act, spec.nodes(), spec.pace(), sent, details);
         } else {
-            addRow(act, act.input("askOn"), CommandPace.ANY, line, details);
+            addRow(act, spec.askOn(), CommandSpec.ANY, sent, details);
         }
     }
 
@@ -231,7 +292,7 @@ public final class DrawnPlanner {
         return new Details(
                 act.path(),
                 part,
-                part == Part.COMMAND ? SharedSteps.kindOf(act) : StepKind.check,
+                part == Part.COMMAND ? act.spec().kind() : StepKind.check,
                 settings,
                 String.join(", and ", placement.repeats()),
                 String.join(", and ", placement.parallel()),
@@ -240,47 +301,43 @@ public final class DrawnPlanner {
                         .orElse(null));
     }
 
-    private void addRow(DrawnAct act, String selector, String atOnce, String what, Details details) {
+    private void addRow(DrawnAct act, String selector, String atOnce, Sent sent, Details details) {
         rows.add(new DrawnRow(
                 act.qualifiedId(),
                 act.name(),
                 scope.remainingNodes(selector),
                 atOnce,
-                what,
+                sent.what(),
                 String.join("; ", act.placement().when()),
                 act.placement().forceful(),
                 String.join(" or ", act.after()),
                 details,
-                Review.NONE));
-    }
-
-    private static String paceOf(DrawnAct act) {
-        if (SharedSteps.kindOf(act) == StepKind.wait) {
-            return Set.of("", "first").contains(act.input("ask")) ? CommandPace.ANY : CommandPace.ALL;
-        }
-        if (SharedSteps.isCheck(act.bean())) {
-            return act.input("ask").equals("first") ? CommandPace.ANY : CommandPace.ALL;
-        }
-        return act.input("atOnce").isEmpty() ? CommandPace.ALL : act.input("atOnce");
+                Review.NONE,
+                new Permit(
+                        act.spec(),
+                        otherInputs(act).collect(Collectors.toMap(StepInput::name, input -> act.input(input.name()))),
+                        sent.lines(),
+                        sent.hasOwnCommands())));
     }
 
     /** Adds a blocking finding if the line cannot be filled in safely. */
-    private String fillIn(DrawnAct act, String inputName) {
-        String line = act.input(inputName);
+    private Sent fillIn(DrawnAct act, String line, List<String> nodes) {
         try {
-            String filled = FilledLine.of(line).preview(knownValues, this::gap);
+            FilledLine.Preview preview = FilledLine.of(line).preview(knownValues);
+            PlannedLine planned = new PlannedLine(nodes, preview.texts(), preview.gaps());
+            Sent filled = new Sent(planned.show(this::gap), List.of(planned), false);
             CommandInputs.valueFault(line, scope, knownValues)
                     .ifPresent(fault -> findings.add(Finding.blocks(act.name(), DiagramCode.INVALID_VALUE, fault)));
             return filled;
         } catch (IllegalArgumentException unusable) {
             findings.add(
                     Finding.blocks(act.name(), DiagramCode.INVALID_COMMAND, CommandInputs.lineFault(line, unusable)));
-            return line;
+            return new Sent(line, List.of(), false);
         }
     }
 
     private String gap(String name) {
-        if (name.equals(CommandOrder.EACH)) {
+        if (name.equals(FilledLine.EACH)) {
             return DrawnPlan.GAP + "node›";
         }
         if (!askingSteps.containsKey(name)) {
@@ -289,5 +346,18 @@ public final class DrawnPlanner {
                             .formatted(name));
         }
         return "%s%s, from '%s'›".formatted(DrawnPlan.GAP, name, askingSteps.get(name));
+    }
+
+    /** Returns whether a row has run by now, given the act that it was made from. */
+    public static RowStatus statusOf(DrawnRow row, DrawnAct act, SentPaths sent) {
+        if ((row.kind() == StepKind.change ? sent.changed() : sent.any()).contains(act.path())) {
+            return RowStatus.RAN;
+        }
+        return switch (act.stage()) {
+            case BEFORE_SURVEY -> RowStatus.NOT_RUN;
+            // a read-only command there runs after the plan is made, but before anybody reads it
+            case BEFORE_APPROVAL -> act.spec().kind() == StepKind.change ? RowStatus.NOT_RUN : RowStatus.RAN;
+            case LATER -> RowStatus.TO_COME;
+        };
     }
 }

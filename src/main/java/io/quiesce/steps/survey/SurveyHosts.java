@@ -1,18 +1,18 @@
 package io.quiesce.steps.survey;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
 import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.machines.ShutdownNodes;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.RunScope;
 import java.util.List;
@@ -42,17 +42,13 @@ import org.springframework.stereotype.Component;
 final class SurveyHosts implements PlanSurvey {
 
     private final DeployedDiagram diagrams;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final BatteryPlans battery;
     private final ShutdownNodes shutdowns;
 
     SurveyHosts(
-            DeployedDiagram diagrams,
-            ApprovedPlan plans,
-            HostCheck hosts,
-            BatteryPlans battery,
-            ShutdownNodes shutdowns) {
+            DeployedDiagram diagrams, NewPlans plans, HostCheck hosts, BatteryPlans battery, ShutdownNodes shutdowns) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;

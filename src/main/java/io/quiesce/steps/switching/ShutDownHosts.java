@@ -1,8 +1,10 @@
 package io.quiesce.steps.switching;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -10,11 +12,9 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.machines.OwnControllers;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class ShutDownHosts implements Step {
     public static final Set<String> PHASE =
             Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final ChosenNodes nodes;
     private final NodeMachines machines;
     private final RunValues records;
@@ -54,7 +54,7 @@ public final class ShutDownHosts implements Step {
     private final MayStop mayStop;
 
     ShutDownHosts(
-            AnyPlan plans,
+            PlanCheck plans,
             ChosenNodes nodes,
             NodeMachines machines,
             RunValues records,
@@ -76,7 +76,7 @@ public final class ShutDownHosts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.of(context.runId()); // throws unless the plan is approved
+        plans.requireApproved(context.runId());
         Set<String> off = records.off(context.runId());
         List<Target> going = nodes.withoutSkipped(context, PHASE).stream()
                 .filter(target -> !off.contains(target.node()))
@@ -85,7 +85,7 @@ public final class ShutDownHosts implements Step {
             return Outcome.done();
         }
         Optional<Failure> owed = stacks.stream()
-                .flatMap(stack -> stack.owedBeforeOff(context, going).stream())
+                .flatMap(stack -> stack.checkPowerOffPreconditions(context, going).stream())
                 .findFirst();
         if (owed.isPresent()) {
             // skipping this failure leaves the nodes on; it does not waive the debt
@@ -97,7 +97,7 @@ public final class ShutDownHosts implements Step {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        plans.require(context, SharedSteps.SHUT_DOWN_HOSTS);
+        plans.requirePlanned(context, SharedSteps.SHUT_DOWN_HOSTS);
         controllers.beforeChange(context.runId(), going, context.runner());
         return request.send(context, name(), machineIds(context.runId(), going), SKIPPING);
     }

@@ -3,15 +3,15 @@ package io.quiesce.steps.switching;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.planning.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +32,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class SwitchOnHosts implements Step {
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final ChosenNodes nodes;
     private final SwitchOnRequest request;
     private final RunValues records;
 
-    SwitchOnHosts(AnyPlan plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records) {
+    SwitchOnHosts(PlanCheck plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records) {
         this.plans = plans;
         this.nodes = nodes;
         this.request = request;
@@ -46,12 +46,12 @@ final class SwitchOnHosts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.of(context.runId()); // throws unless the plan is approved
+        plans.requireApproved(context.runId());
         List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.require(context, SharedSteps.SWITCH_ON_HOSTS);
+        plans.requirePlanned(context, SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
         chosen.forEach(target -> records.mayComeUp(context.runId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();

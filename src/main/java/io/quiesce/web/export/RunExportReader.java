@@ -2,8 +2,8 @@ package io.quiesce.web.export;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.ListedCommand;
 import io.quiesce.web.evidence.ListedDecision;

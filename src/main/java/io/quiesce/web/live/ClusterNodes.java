@@ -6,8 +6,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.SeenNodes.LastSighting;
-import io.quiesce.run.lease.PlannedActs;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.history.RunFacts;
 import java.time.Duration;
@@ -28,9 +28,9 @@ public final class ClusterNodes {
     private final Inventory inventory;
     private final SeenNodes seen;
     private final Plans plans;
-    private final PlannedActs acts;
+    private final PlanTypes acts;
 
-    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlannedActs acts) {
+    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlanTypes acts) {
         this.inventory = inventory;
         this.seen = seen;
         this.plans = plans;

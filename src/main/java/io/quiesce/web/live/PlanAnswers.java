@@ -5,11 +5,11 @@ import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.run.lease.PlannedActs;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.run.lease.StoredPlan;
-import io.quiesce.runbooks.approval.PlanViews;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.PlanViews;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.plan.StoredView;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButtons;
@@ -27,7 +27,7 @@ final class PlanAnswers {
 
     private final Plans plans;
     private final PlanViews views;
-    private final PlannedActs acts;
+    private final PlanTypes acts;
     private final StartButtons buttons;
     private final PlanAtApproval approvals;
     private final RepeatedRun again;
@@ -35,7 +35,7 @@ final class PlanAnswers {
     PlanAnswers(
             Plans plans,
             PlanViews views,
-            PlannedActs acts,
+            PlanTypes acts,
             StartButtons buttons,
             PlanAtApproval approvals,
             RepeatedRun again) {

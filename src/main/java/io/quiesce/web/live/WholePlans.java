@@ -2,7 +2,7 @@ package io.quiesce.web.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.run.plan.PlanViews;
 import io.quiesce.web.history.RunList;
 import org.springframework.stereotype.Component;
 

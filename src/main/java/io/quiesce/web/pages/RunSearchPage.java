@@ -4,7 +4,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.web.export.RunCsv;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnd;

@@ -140,7 +140,7 @@ class FilledLineTest {
         FilledLine line = FilledLine.of("ceph osd ok-to-stop {{osds}} --pool {{pool}}");
 
         assertThat(line.names()).containsExactly("osds", "pool");
-        assertThat(line.preview(Map.of("pool", List.of("a b")), name -> "‹" + name + "›"))
-                .isEqualTo("ceph osd ok-to-stop ‹osds› --pool 'a b'");
+        assertThat(line.preview(Map.of("pool", List.of("a b"))))
+                .isEqualTo(new FilledLine.Preview(List.of("ceph osd ok-to-stop ", " --pool 'a b'"), List.of("osds")));
     }
 }

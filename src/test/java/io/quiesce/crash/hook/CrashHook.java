@@ -5,13 +5,15 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.ActGuard;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
@@ -59,16 +61,21 @@ public class CrashHook {
                     return bean instanceof Step step ? new WatchedStep(step, reaper, database) : bean;
                 });
         fields.setPropertyValue("beans", watching);
-        List<?> guards = (List<?>) Objects.requireNonNull(fields.getPropertyValue("guards"));
-        fields.setPropertyValue(
-                "guards",
-                guards.stream()
-                        .map(ActGuard.class::cast)
-                        .<ActGuard>map(guard -> (context, step) -> guard.guarded(context, unwrapped(step)))
-                        .toList());
+        RunnerChain chain = (RunnerChain) Objects.requireNonNull(fields.getPropertyValue("chain"));
+        fields.setPropertyValue("chain", new RunnerChain() {
+            @Override
+            public TranscribingRunner recorded(Origin origin, BooleanSupplier ownsStep) {
+                return chain.recorded(origin, ownsStep);
+            }
+
+            @Override
+            public CommandRunner gated(StepContext recorded, Step step) {
+                return chain.gated(recorded, unwrapped(step));
+            }
+        });
     }
 
-    /** Guards tell steps apart by their class. */
+    /** The gate tells steps apart by their class. */
     private static Step unwrapped(Step step) {
         return step instanceof WatchedStep watched ? watched.step() : step;
     }

@@ -1,6 +1,7 @@
 package io.quiesce.run.lease;
 
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.plan.Plans;
 import java.time.Clock;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;

@@ -3,6 +3,7 @@ package io.quiesce.run.lease;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.run.plan.Plans;
 import java.time.Clock;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;

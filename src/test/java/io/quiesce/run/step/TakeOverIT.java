@@ -28,7 +28,7 @@ import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.lease.Controllers;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;

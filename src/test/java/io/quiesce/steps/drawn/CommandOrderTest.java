@@ -19,6 +19,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureAssert;
@@ -28,6 +30,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RunScope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,15 +112,13 @@ class CommandOrderTest {
     @Test
     void refusesAnEmptyOrMissingNodeSelector() {
         refusal(Map.of("nodes", "")).hasReason(NO_NODE_SELECTED);
-        assertThatRefusal(() -> CommandOrderReader.read(context(Map.of("command", "true")), whole(OVS), Map.of()))
-                .hasReason(NO_NODE_SELECTED);
+        assertThatRefusal(() -> read(Map.of("command", "true"), whole(OVS))).hasReason(NO_NODE_SELECTED);
     }
 
     @Test
     void nodeIsTheOneThatTheRunIsAbout() {
         assertThat(order(Map.of("nodes", "node")).targets()).containsExactly(new Target("ovs", "ovs-e1"));
-        assertThatRefusal(() -> CommandOrderReader.read(
-                        context(Map.of("command", "true", "nodes", "node")), whole(OVS), Map.of()))
+        assertThatRefusal(() -> read(Map.of("command", "true", "nodes", "node"), whole(OVS)))
                 .hasReason(NO_NODE_SELECTED)
                 .mentions("'ovs'");
     }
@@ -347,7 +348,7 @@ class CommandOrderTest {
     private CommandOrder order(Map<String, String> inputs) {
         Map<String, String> all = new HashMap<>(Map.of("nodes", "master", "command", "sync-state --brief"));
         all.putAll(inputs);
-        return CommandOrderReader.read(context(all), PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")), values);
+        return read(all, PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")));
     }
 
     private static StepContext context(Map<String, String> inputs) {
@@ -376,5 +377,9 @@ class CommandOrderTest {
 
         assertThat(check.refusal(Map.of("within", "P7D"))).isEmpty();
         assertThat(check.refusal(Map.of("within", "P8D"))).isPresent();
+    }
+
+    private CommandOrder read(Map<String, String> inputs, RunScope scope) {
+        return CommandOrderReader.read(context(inputs), CommandSpec.of(SharedSteps.RUN_COMMAND, inputs), scope, values);
     }
 }

@@ -16,13 +16,14 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.HeldActs;
 import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SharedSteps;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +81,11 @@ final class CommandsInMemory {
                 ServicesForSteps.of(transcript, clock));
         HeldActs held = new HeldActs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions);
-        CommandOrder order = CommandOrderReader.read(context, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
+        CommandOrder order = CommandOrderReader.read(
+                context,
+                CommandSpec.of(SharedSteps.RUN_COMMAND, inputs),
+                PlanFixtures.whole(PlanFixtures.TEST_OVS),
+                placeholders);
         DrawnChanges changes = new DrawnChanges(new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())));
         return new CommandTurns(values, retries, changes).next(context, order, scripts(context));
     }

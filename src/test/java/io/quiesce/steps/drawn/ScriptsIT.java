@@ -7,8 +7,7 @@ import io.quiesce.InEngine;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
-import io.quiesce.run.lease.Plans;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.planning.DrawnRuns;
 import io.quiesce.web.evidence.Evidence;
@@ -90,8 +89,11 @@ class ScriptsIT {
 
         run.start(runbook);
         run.awaitTask("Task_ApprovePlan");
-        JsonNode plan = StoredView.in(
-                        beans.getBean(Plans.class).of(run.id()).orElseThrow().body())
+        JsonNode plan = beans.getBean(Plans.class)
+                .of(run.id())
+                .orElseThrow()
+                .document()
+                .view()
                 .orElseThrow()
                 .whole();
         beans.getBean(RepositoryService.class)

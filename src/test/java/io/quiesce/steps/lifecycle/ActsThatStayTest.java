@@ -3,7 +3,7 @@ package io.quiesce.steps.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Transcript.ActLine;
-import io.quiesce.steps.planning.DrawnRow;
+import io.quiesce.run.plan.DrawnRow;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -16,18 +16,17 @@ import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
-import io.quiesce.steps.planning.AnyPlan;
-import io.quiesce.steps.planning.ApprovedPlan;
 import io.quiesce.steps.planning.DrawnActs;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.ChosenNodes;
@@ -79,7 +78,7 @@ public final class ApprovedRun {
             kept.transcript());
     public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
     public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings);
-    public final AnyPlan plans = plans();
+    public final PlanCheck plans = plans();
 
     private String lastFailed = "";
 
@@ -103,14 +102,13 @@ public final class ApprovedRun {
         return new Application(name, name + " running", name + " halt", name + " start");
     }
 
-    private AnyPlan plans() {
+    private PlanCheck plans() {
         Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
         all.keep(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
         all.approve(ID, "olga");
 
         DrawnActs none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
-        ApprovedPlan approved = new ApprovedPlan(kept.leases(), all, PlanFixtures.engineWith(PLAN::hash), none);
-        return new AnyPlan(all, approved, none, Map.of("look", new PlanFixtures.Look(SurveyedDiagram.class)));
+        return PlanFixtures.planCheck(kept, all, SurveyedDiagram.class, PLAN::hash, none);
     }
 
     /** A step that is for all nodes of the cluster. */

@@ -3,8 +3,8 @@ package io.quiesce.steps.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.lease.MachinesInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.steps.support.LeaveOut;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;

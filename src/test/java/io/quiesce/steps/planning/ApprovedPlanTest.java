@@ -1,7 +1,7 @@
 package io.quiesce.steps.planning;
 
+import static io.quiesce.run.gate.GateRefusal.PLAN_ALTERED;
 import static io.quiesce.run.step.FailureAssert.assertThatRefusal;
-import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,13 +11,17 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.SampleCode;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.record.transcript.RunMemosInMemory;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepRefused;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
 import java.time.Clock;
 import java.util.Collections;
@@ -32,8 +36,9 @@ class ApprovedPlanTest {
 
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final ApprovedPlan approved = new ApprovedPlan(
-            kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), (run, given) -> this.drawn);
+    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn);
+    private final PlanCheck check =
+            PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> this.planHash, (run, given) -> this.drawn);
 
     /** The acts that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
@@ -53,9 +58,9 @@ class ApprovedPlanTest {
         planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, StopPlan.class)).isEqualTo(plan);
+        assertThat(check.requireApproved(RUN, StopPlan.class)).isEqualTo(plan);
         planHash = "another";
-        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
     }
 
     @Test
@@ -63,7 +68,7 @@ class ApprovedPlanTest {
         StopPlan plan = new StopPlan("web", List.of());
         CheckResults results =
                 new CheckResults(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), Clock.systemUTC());
-        PlanChecks checks = new PlanChecks(plans, results);
+        PlanChecks checks = new PlanChecks(plans, results, PlanFixtures.typesOf(StopPlan.class));
         String plain = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         assertThat(checks.complete(RUN)).isEmpty();
 
@@ -73,14 +78,14 @@ class ApprovedPlanTest {
                 .isEqualTo(planHash)
                 .isNotEqualTo(plain);
         plans.approve(RUN, "olga");
-        assertThat(approved.of(RUN, StopPlan.class).findings())
+        assertThat(check.requireApproved(RUN, StopPlan.class).findings())
                 .extracting(Finding::code)
                 .containsExactly("check.warning");
 
         String altered = plans.of(RUN).orElseThrow().body().replace("sda", "sdb");
         plans.keep(RUN, "ovs", planHash, altered, "look");
         plans.approve(RUN, "olga");
-        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
     }
 
     private static PlanView view(String title, PlanRow... steps) {
@@ -106,7 +111,7 @@ class ApprovedPlanTest {
                 .isEqualTo("{\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
                         + " (after: Approve plan; forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
-        assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).hasSize(2);
+        assertThat(plans.of(RUN).orElseThrow().document().findings()).hasSize(2);
     }
 
     @Test
@@ -117,7 +122,7 @@ class ApprovedPlanTest {
         planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
+        assertThat(check.requireApproved(RUN, StopPlan.class).machine()).isEqualTo("web");
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), drawn.findings());
         assertThat(approved.keep(RUN, plan, LOOK, view("stop web")).hash()).isNotEqualTo(planHash);
     }
@@ -140,7 +145,7 @@ class ApprovedPlanTest {
         plans.keep(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
+        assertThat(check.requireApproved(RUN, StopPlan.class).machine()).isEqualTo("web");
     }
 
     @Test
@@ -162,7 +167,7 @@ class ApprovedPlanTest {
         plans.keep(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
-        assertThatRefusal(() -> approved.of(RUN, StopPlan.class))
+        assertThatRefusal(() -> check.requireApproved(RUN, StopPlan.class))
                 .hasReason(PLAN_ALTERED)
                 .mentions("hash of db", "hash of web");
     }

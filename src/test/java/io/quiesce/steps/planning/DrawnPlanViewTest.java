@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.runbooks.approval.DrawnStep;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.PlanView.Guest;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.DrawnStep;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.PlanView.Guest;
+import io.quiesce.run.plan.RowMark;
+import io.quiesce.run.plan.RowStatus;
+import io.quiesce.run.step.PlanSurvey;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -67,9 +72,8 @@ class DrawnPlanViewTest {
         List<Guest> guests = IntStream.rangeClosed(1, 207)
                 .mapToObj(number -> new Guest("e1", number == 207 ? name : "vm" + number, "running", "no"))
                 .toList();
-        // storing a plan needs neither leases nor an engine
-        ApprovedPlan approved = new ApprovedPlan(
-                null, PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), null, (run, given) -> DRAWN);
+        NewPlans approved =
+                new NewPlans(PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), (run, given) -> DRAWN);
         PlanSurvey survey = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
         return approved.keep("run", new PlanFixtures.StopPlan("web", List.of()), survey, view().withGuests(guests))
                 .hash();

@@ -8,7 +8,8 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.Drawing;
 import java.io.IOException;
@@ -129,7 +130,7 @@ public final class DrawnRuns implements AutoCloseable {
     }
 
     public List<DrawnRow> plan() {
-        return PlanBody.drawnRows(plans.of(runId).orElseThrow().body()).orElseThrow();
+        return plans.of(runId).orElseThrow().document().rows();
     }
 
     /** The commands of the drawing that have reached a node, in order. */

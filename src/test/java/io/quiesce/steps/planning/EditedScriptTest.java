@@ -2,6 +2,8 @@ package io.quiesce.steps.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.RowMark;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;

@@ -8,8 +8,14 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.Lease;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -101,11 +107,26 @@ public final class PlanFixtures {
     }
 
     /** Returns an engine that knows only the process variable {@code planHash}. */
-    public static ObjectProvider<RuntimeService> engineWith(Supplier<String> planHash) {
+    private static ObjectProvider<RuntimeService> engineWith(Supplier<String> planHash) {
         Object runtime = Proxy.newProxyInstance(
                 RuntimeService.class.getClassLoader(),
                 new Class<?>[] {RuntimeService.class},
                 (proxy, method, arguments) -> planHash.get());
         return new StaticListableBeanFactory(Map.of("runtime", runtime)).getBeanProvider(RuntimeService.class);
+    }
+
+    /** Returns the gate's check of plans, for plans of the step {@code look}. */
+    public static PlanCheck planCheck(
+            ControllersInMemory kept,
+            Plans plans,
+            Class<? extends Surveyed> type,
+            Supplier<String> planHash,
+            DrawnActs drawn) {
+        return new PlanCheck(
+                kept.leases(), plans, typesOf(type), engineWith(planHash), new PlanAgain(drawn), kept.transcript());
+    }
+
+    static PlanTypes typesOf(Class<? extends Surveyed> type) {
+        return new PlanTypes(Map.of("look", new Look(type)));
     }
 }

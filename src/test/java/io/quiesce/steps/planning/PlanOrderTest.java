@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;

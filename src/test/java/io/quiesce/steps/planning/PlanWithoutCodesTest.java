@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.SampleCode;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.runbooks.approval.PlanChange;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.ShownFinding;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.plan.PlanChanges;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.ShownFinding;
+import io.quiesce.run.plan.WholePlan;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
 import java.time.Clock;
 import java.util.List;
@@ -35,10 +39,12 @@ class PlanWithoutCodesTest {
     private static final Finding LATE =
             needsConsent("e2", SampleCode.TEXT, "It is 6 s late.").ofKind("clock");
 
+    private static final DrawnActs NOTHING = (run, given) -> PlanFixtures.NOTHING_DRAWN;
+
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final ApprovedPlan approved = new ApprovedPlan(
-            kept.leases(), plans, PlanFixtures.engineWith(() -> HASH), (run, given) -> PlanFixtures.NOTHING_DRAWN);
+    private final NewPlans approved = new NewPlans(plans, NOTHING);
+    private final PlanCheck check = PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> HASH, NOTHING);
 
     @BeforeEach
     void storeThePlan() {
@@ -47,7 +53,9 @@ class PlanWithoutCodesTest {
     }
 
     private static List<PlanChange> changesTo(Finding... now) {
-        return PlanChanges.between(PlanBody.wholePlan(BODY, StopPlan.class), new StopPlan("web", List.of(now)));
+        return PlanChanges.between(
+                PlanDocument.parse(BODY).work(StopPlan.class),
+                new WholePlan(new StopPlan("web", List.of(now)), List.of()));
     }
 
     private ShownPlan planAgain() {
@@ -61,15 +69,12 @@ class PlanWithoutCodesTest {
     void canBeApprovedAndCarriedOut() {
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, StopPlan.class).findings()).hasSize(2).allSatisfy(finding -> {
-            assertThat(finding.code()).isNull();
-            assertThat(finding.values()).isEmpty();
-        });
-    }
-
-    @Test
-    void hasTheSameFingerprintAsThePlanWithCodes() {
-        assertThat(planAgain().hash()).isEqualTo(HASH);
+        assertThat(check.requireApproved(RUN, StopPlan.class).findings())
+                .hasSize(2)
+                .allSatisfy(finding -> {
+                    assertThat(finding.code()).isNull();
+                    assertThat(finding.values()).isEmpty();
+                });
     }
 
     @Test
@@ -93,7 +98,7 @@ class PlanWithoutCodesTest {
         JsonNode view = planAgain().view();
 
         assertThat(view.at("/findings/0/code").asText()).isEqualTo("sample.text");
-        assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).containsExactly(FULL, LATE);
+        assertThat(plans.of(RUN).orElseThrow().document().findings()).containsExactly(FULL, LATE);
         assertThat(FULL.values()).isEqualTo(Map.of("text", List.of("It is full.")));
     }
 }

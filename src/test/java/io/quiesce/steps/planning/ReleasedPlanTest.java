@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.ReleasedRows;
+import io.quiesce.run.plan.RowMark;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
@@ -47,11 +52,7 @@ class ReleasedPlanTest {
                     .toList(),
             PlanFixtures.whole(PlanFixtures.TEST_OVS),
             values);
-    private final AnyPlan any = new AnyPlan(
-            plans,
-            new ApprovedPlan(kept.leases(), plans, PlanFixtures.engineWith(() -> HASH), drawn),
-            drawn,
-            Map.of("look", new PlanFixtures.Look(SurveyedDiagram.class)));
+    private final PlanCheck any = PlanFixtures.planCheck(kept, plans, SurveyedDiagram.class, () -> HASH, drawn);
 
     @BeforeEach
     void approve() {
@@ -75,19 +76,18 @@ class ReleasedPlanTest {
 
     @Test
     void keepsItsHash() {
-        assertThat(PlanBody.wholePlan(BODY, SurveyedDiagram.class).hash()).isEqualTo(HASH);
+        assertThat(PlanDocument.parse(BODY).fingerprint(SurveyedDiagram.class)).isEqualTo(HASH);
     }
 
     @Test
-    void coversItsChangesAndAnyRead() {
-        assertThatCode(() -> any.require(at("Task_Stop", STOP), "runCommand")).doesNotThrowAnyException();
-        assertThatCode(() -> any.requireRead(at("Task_Look", LOOK), "runCommand"))
+    void coversItsChanges() {
+        assertThatCode(() -> any.requirePlanned(at("Task_Stop", STOP), "runCommand"))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void stillHoldsWhenItIsRenewedUnlessAChangeDiffersOrTheRunbookWasEdited() {
-        List<DrawnRow> released = PlanBody.drawnRows(BODY).orElseThrow();
+        List<DrawnRow> released = PlanDocument.parse(BODY).rows();
         List<DrawnRow> today = drawn.rowsOf(RUN, act -> act);
         List<DrawnRow> edited =
                 today.stream().map(row -> row.marked(RowMark.ADDED, "")).toList();
@@ -104,7 +104,7 @@ class ReleasedPlanTest {
     void coversNoOtherChange() {
         values = Map.of("pool", List.of("b"));
 
-        assertThatThrownBy(() -> any.require(at("Task_Stop", STOP), "runCommand"))
+        assertThatThrownBy(() -> any.requirePlanned(at("Task_Stop", STOP), "runCommand"))
                 .isInstanceOf(StepRefused.class);
     }
 }

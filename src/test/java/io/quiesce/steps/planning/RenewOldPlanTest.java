@@ -1,22 +1,28 @@
 package io.quiesce.steps.planning;
 
+import static io.quiesce.run.gate.GateRefusal.PLAN_NOT_APPROVED;
 import static io.quiesce.run.step.FailureAssert.assertThatFailure;
-import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
 import java.time.Clock;
@@ -44,8 +50,7 @@ class RenewOldPlanTest {
     private final Plans plans = PlansInMemory.plans(database, clock);
     private final NodeMachines machines = PlansInMemory.machines(database, clock);
 
-    /** Storing a plan needs neither leases nor an engine. */
-    private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
+    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn);
 
     private final Look look = new Look();
     private final StepContext context = new StepContext(
@@ -92,7 +97,7 @@ class RenewOldPlanTest {
         step = new RenewOldPlan(
                 plans,
                 machines,
-                Map.of("look", look),
+                new PlanTypes(Map.of("look", look)),
                 new PlanSettings(Duration.ofMinutes(15)),
                 any -> {},
                 run -> Optional.empty());
@@ -160,7 +165,10 @@ class RenewOldPlanTest {
                 .containsEntry("planHash", plans.of("run").orElseThrow().hash());
         assertThat(String.valueOf(failed.learned().shown().get("planView")))
                 .contains("\"title\":\"mail\"", "\"agreedBy\":\"olga\"", "will be done too", "stop mail", "stop web");
-        assertThat(StoredView.in(plans.of("run").orElseThrow().body())
+        assertThat(plans.of("run")
+                        .orElseThrow()
+                        .document()
+                        .view()
                         .orElseThrow()
                         .whole()
                         .path("changes"))
@@ -201,16 +209,20 @@ class RenewOldPlanTest {
     }
 
     @Test
-    void twoPlansThatReadDifferentlyHaveTwoFingerprints() {
-        StopPlan plan = new StopPlan("web", List.of());
+    void rewordingKeepsTheFingerprintAndAnotherValueChangesIt() {
+        Finding late = Finding.needsConsent("e1", HostCode.CLOCK_SKEW, 6);
+        Finding reworded =
+                Json.read("a finding", ((ObjectNode) Json.treeOf(late)).put("text", "It is late."), Finding.class);
+        Finding later = Finding.needsConsent("e1", HostCode.CLOCK_SKEW, 7);
 
-        String first = approved.keep("run", plan, look, view("stop web")).hash();
-        String second =
-                approved.keep("run", plan, look, view("stop web at once")).hash();
-        String third = approved.keep("run", plan, look, view("stop web")).hash();
+        assertThat(fingerprint(late, "stop web"))
+                .isEqualTo(fingerprint(reworded, "stop the guest web"))
+                .isNotEqualTo(fingerprint(later, "stop web"));
+    }
 
-        assertThat(second).isNotEqualTo(first);
-        assertThat(third).isEqualTo(first);
+    private String fingerprint(Finding finding, String title) {
+        return approved.keep("run", new StopPlan("web", List.of(finding)), look, view(title))
+                .hash();
     }
 
     /** The plan itself does not contain the machine's identity. */

@@ -7,6 +7,8 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.RowStatus;
 import io.quiesce.steps.Drawing;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,11 +14,10 @@ import io.quiesce.run.lease.MachineLocks;
 import io.quiesce.run.lease.NodeBoots;
 import io.quiesce.run.lease.NodeBoots.KnownBoot;
 import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
-import io.quiesce.steps.planning.PlanBody;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +137,7 @@ class MachineLockIT {
     }
 
     private List<Finding> blocking(String run) {
-        return PlanBody.findings(plans.of(run).orElseThrow().body()).stream()
+        return plans.of(run).orElseThrow().document().findings().stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
     }

@@ -57,7 +57,7 @@ class HostStepsTest {
         }
 
         @Override
-        public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+        public Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
             return Optional.of(Failure.of(FLUSH_UNFINISHED, "Power off nodes", "A volume is not flushed.")
                     .withObjects(List.of("vp/a")));
         }

@@ -11,13 +11,14 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
 import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.ApprovedPlans;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Step;
 import io.quiesce.steps.lifecycle.OurRunbooks;
 import io.quiesce.steps.lifecycle.SeriesOptions;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.support.SharedSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,11 @@ class StepDescriptionsTest {
     @MethodSource("steps")
     void readsWhatItSays(String bean) {
         Set<String> read = SOURCES.reads(reached(bean));
+        if (SharedSteps.isListed(bean)) {
+            CommandSpec.INPUTS.stream()
+                    .filter(input -> isPartOfSpec(bean, input))
+                    .forEach(read::add);
+        }
         if (bean.equals("stopAgain")) {
             // it sends an earlier step's change, with that step's inputs
             read.retainAll(Set.of("nodes"));
@@ -205,7 +211,7 @@ class StepDescriptionsTest {
             failing.retainAll(FAILS);
 
             assertThat(failing).containsExactly("io.quiesce.run.step.StepRefused#<init>");
-            assertThat(reached(bean)).anyMatch(method -> method.startsWith("io.quiesce.steps.planning.ApprovedPlan#"));
+            assertThat(reached(bean)).anyMatch(method -> method.startsWith(PlanCheck.class.getName() + "#"));
         }
     }
 
@@ -266,11 +272,17 @@ class StepDescriptionsTest {
             }
         }
         // a step reaches its approved plan through this interface
-        calls.get(ApprovedPlans.class.getName() + "#of").add(ApprovedPlan.class.getName() + "#of");
+        calls.get(ApprovedPlans.class.getName() + "#requireApproved")
+                .add(PlanCheck.class.getName() + "#requireApproved");
         return calls;
     }
 
     private static String name(JavaClass type, String method) {
         return type.getName() + "#" + method;
+    }
+
+    private static boolean isPartOfSpec(String bean, String input) {
+        return Stream.of("first", "every")
+                .anyMatch(value -> !CommandSpec.of(bean, Map.of(input, value)).equals(CommandSpec.of(bean, Map.of())));
     }
 }

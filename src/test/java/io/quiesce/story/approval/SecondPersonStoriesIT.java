@@ -24,6 +24,7 @@ import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.transcript.RefusedAttempts;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.deploy.FurtherFields;
@@ -32,7 +33,6 @@ import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.ScriptedHosts;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
@@ -372,7 +372,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         deploy("hosts-later", withoutApproval("hosts-later", "yes", ""));
         release("approver", "hosts-later");
 
-        Map.of("hosts-late", StepFailureReason.NOT_RELEASED, "hosts-later", StepFailureReason.PLAN_NOT_APPROVED)
+        Map.of("hosts-late", GateRefusal.NOT_RELEASED, "hosts-later", GateRefusal.PLAN_NOT_APPROVED)
                 .forEach((runbook, reason) -> {
                     exempt("hosts");
                     StoryRun run = start(runbook);

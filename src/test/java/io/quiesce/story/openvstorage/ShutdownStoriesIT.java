@@ -3,6 +3,7 @@ package io.quiesce.story.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
@@ -81,7 +82,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.approve()
                 .asks("Task_ResolveFailure")
-                .because(StepFailureReason.PLAN_ALTERED)
+                .because(GateRefusal.PLAN_ALTERED)
                 .answer("abandon");
 
         run.endsAt(ABANDONED);

@@ -3,7 +3,7 @@ package io.quiesce.story.site;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Plans;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.SeriesStory;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.facts.CheckCode;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.stacks.vxvm.plan.CvmCode;
 import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
@@ -139,7 +140,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun run = planned(LEAVE);
         run.write(Map.of("planHash", "0".repeat(64)));
 
-        run.approve().asks("Task_ResolveFailure").because(StepFailureReason.PLAN_ALTERED);
+        run.approve().asks("Task_ResolveFailure").because(GateRefusal.PLAN_ALTERED);
         abandon(run);
 
         assertThat(hosts.changes()).isEmpty();

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules.model;
 
 import io.quiesce.core.command.Script;
 import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,10 @@ public record DrawnAct(
     /** The bean name of the step. */
     public String bean() {
         return step.bean();
+    }
+
+    public CommandSpec spec() {
+        return CommandSpec.of(bean(), inputs);
     }
 
     /** Returns an input; an empty text if the diagram does not give it. */

@@ -101,24 +101,24 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public Set<String> stopped(String runId) {
+    public Set<String> nodesSwitchedOff(String runId) {
         return new HashSet<>(records.getObject().of(runId).stoppedNodes());
     }
 
     @Override
-    public List<Finding> obstacles(StepContext context, Collection<Target> going) {
+    public List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
         return obstacles.getObject().of(context, going);
     }
 
     @Override
-    public FailureReason reasonFor(List<Finding> found) {
+    public FailureReason failureReasonOf(List<Finding> found) {
         return found.stream().anyMatch(finding -> ServerCode.QUORUM_AT_RISK.id().equals(finding.code()))
                 ? OpenVStorageFailureReason.QUORUM_AT_RISK
                 : OpenVStorageFailureReason.NODE_NEEDED;
     }
 
     @Override
-    public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+    public Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
         return gate.getObject().owed(context, going);
     }
 
@@ -128,7 +128,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
+    public Optional<Failure> checkRebootPreconditions(StepContext context, Collection<Target> going) {
         return rebootGate.getObject().owed(context, going);
     }
 
@@ -138,7 +138,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<Debt> owed(String runId) {
+    public List<Debt> debtsOf(String runId) {
         return owed.getObject().of(runId);
     }
 
@@ -148,7 +148,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
+    public List<String> findGuestsThatAreOff(StepContext context, Map<String, NodePresence> nodes) {
         return owed.getObject().machinesOff(context, nodes);
     }
 

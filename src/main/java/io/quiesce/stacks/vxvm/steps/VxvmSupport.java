@@ -78,7 +78,7 @@ public final class VxvmSupport implements StackSupport {
 
     /** Refuses to power off a node that this run has not taken out. The others would have to resynchronise volumes. */
     @Override
-    public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+    public Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
 
         if (!context.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
@@ -96,11 +96,11 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
+    public Optional<Failure> checkRebootPreconditions(StepContext context, Collection<Target> going) {
         if (!context.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        return owedBeforeOff(context, going).or(() -> going.stream()
+        return checkPowerOffPreconditions(context, going).or(() -> going.stream()
                 .flatMap(target -> veto(context, target).stream())
                 .findFirst());
     }
@@ -112,14 +112,14 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public List<Finding> obstacles(StepContext context, Collection<Target> going) {
+    public List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
         List<String> names = going.stream().map(Target::node).toList();
         return RemainingFindings.obstacles(context.cluster(), names, new ClusterMembers(context).probeAll());
     }
 
     /** While the master stays, the plans of the other nodes stay valid, and its role moves only once. */
     @Override
-    public Map<String, String> lastInSeries(StepContext context) {
+    public Map<String, String> findNodesThatGoLast(StepContext context) {
         Cluster cluster = context.cluster();
         if (!cluster.stack().equals(Vxvm.STACK)) {
             return Map.of();
@@ -138,7 +138,7 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public Optional<String> noWayBack(String runId) {
+    public Optional<String> pointOfNoReturnOf(String runId) {
         LeaveRecord record = records.getObject().of(runId);
         return record.isPastReturn()
                 ? Optional.of(record.node() + " had been asked to leave the cluster, and may be leaving still")

@@ -16,7 +16,7 @@ import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.StackRemains;
 import java.util.ArrayList;
@@ -29,16 +29,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LeftOnVolumes {
 
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final LateFlush lateFlush;
 
     LeftOnVolumes(
-            ApprovedPlan plans,
-            ShutdownRecords records,
-            RecordPerRun<HealthRecord> healthRecords,
-            LateFlush lateFlush) {
+            NewPlans plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords, LateFlush lateFlush) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;

@@ -1,11 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.SubjectKind;
-import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
-import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
 import java.util.List;

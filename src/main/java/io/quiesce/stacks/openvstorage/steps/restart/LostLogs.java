@@ -18,7 +18,7 @@ import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +28,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class LostLogs {
 
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final ChangesInEffect changes;
 
-    LostLogs(ApprovedPlan plans, ChangesInEffect changes) {
+    LostLogs(NewPlans plans, ChangesInEffect changes) {
         this.plans = plans;
         this.changes = changes;
     }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.stacks.openvstorage.node.Repair;
@@ -7,7 +8,6 @@ import io.quiesce.stacks.openvstorage.rabbitmq.Broker;
 import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart;
 import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart.BrokerAction;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
-import io.quiesce.steps.support.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,6 +5,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
@@ -18,8 +19,7 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.machines.OwnControllers;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.PresenceProbe;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final LastShutdown lastShutdown;
     private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final OutstandingOfShutdown outstanding;
     private final ChangesInEffect changes;
@@ -55,7 +55,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
             LastShutdown lastShutdown,
             PresenceProbe presenceProbe,
             OwnControllers controllers,
-            ApprovedPlan plans,
+            NewPlans plans,
             HostCheck hosts,
             OutstandingOfShutdown outstanding,
             ChangesInEffect changes) {

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -8,7 +9,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.switching.SwitchOnRequest;
 import io.quiesce.steps.switching.SwitchOnRequest.SwitchOnProgress;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
+import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -10,7 +11,6 @@ import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.shutdown.QuorumGuard;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.support.Excerpt;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 

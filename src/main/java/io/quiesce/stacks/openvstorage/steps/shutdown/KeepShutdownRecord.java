@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Described;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.planning.ApprovedPlan;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class KeepShutdownRecord implements JavaDelegate {
 
-    private final ApprovedPlan plans;
+    private final PlanCheck plans;
     private final ShutdownRecords records;
 
-    KeepShutdownRecord(ApprovedPlan plans, ShutdownRecords records) {
+    KeepShutdownRecord(PlanCheck plans, ShutdownRecords records) {
         this.plans = plans;
         this.records = records;
     }
@@ -29,7 +29,7 @@ final class KeepShutdownRecord implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        SurveyedShutdown surveyed = plans.of(runId, SurveyedShutdown.class);
+        SurveyedShutdown surveyed = plans.requireApproved(runId, SurveyedShutdown.class);
         records.change(runId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
                 .withLeftOut(surveyed.plan().leftOut()));
     }

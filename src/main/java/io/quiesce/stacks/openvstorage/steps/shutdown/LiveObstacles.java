@@ -4,6 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.shutdown.Obstacles;
@@ -16,7 +17,6 @@ import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.planning.AnyPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,12 +31,12 @@ public final class LiveObstacles {
     private static final Set<String> WRITERS =
             Set.of(ServerCode.GUEST_USES_VOLUMES.id(), ServerCode.NODE_USES_STORAGE.id());
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final EnvironmentProbe probe;
     private final ShutdownRecords records;
     private final Transcript transcript;
 
-    LiveObstacles(AnyPlan plans, EnvironmentProbe probe, ShutdownRecords records, Transcript transcript) {
+    LiveObstacles(PlanCheck plans, EnvironmentProbe probe, ShutdownRecords records, Transcript transcript) {
         this.plans = plans;
         this.probe = probe;
         this.records = records;
@@ -51,7 +51,8 @@ public final class LiveObstacles {
         Target server = going.iterator().next();
         Survey survey = probe.survey(context.cluster(), context);
         QuorumVerdict quorum = MasterCount.without(server, survey);
-        if (!(plans.of(context.runId(), SurveyedShutdown.class) instanceof SurveyedShutdown surveyed)) {
+        if (!(plans.requireApprovedOfAnyType(context.runId(), SurveyedShutdown.class)
+                instanceof SurveyedShutdown surveyed)) {
             // a plan of another kind could not have shown these warnings
             return Obstacles.of(survey, server, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)

@@ -25,7 +25,7 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.RecordPerRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OutstandingOfShutdown {
 
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
@@ -51,7 +51,7 @@ public final class OutstandingOfShutdown {
     private final NodeReboots reboots;
 
     OutstandingOfShutdown(
-            ApprovedPlan plans,
+            NewPlans plans,
             ShutdownRecords records,
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,

@@ -4,6 +4,7 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -14,7 +15,6 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
-import io.quiesce.steps.planning.AnyPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +30,12 @@ public final class PowerOffGate {
     /** The shared steps that can power nodes off. A node that is skipped there stays on. */
     private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final ShutdownRecords records;
     private final Decisions decisions;
     private final PowerOffProbe look;
 
-    PowerOffGate(AnyPlan plans, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
+    PowerOffGate(PlanCheck plans, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
         this.plans = plans;
         this.records = records;
         this.decisions = decisions;
@@ -73,7 +73,7 @@ public final class PowerOffGate {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed) {
+        if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed) {
             return owed(context, surveyed.plan(), nodes).map(Owed::failure);
         }
         String text =

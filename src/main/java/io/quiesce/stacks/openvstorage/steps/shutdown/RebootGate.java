@@ -8,6 +8,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
@@ -17,7 +18,6 @@ import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
-import io.quiesce.steps.planning.AnyPlan;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class RebootGate {
     private static final String STEP = "Reboot hosts";
     private static final String SKIPPING = "The node is not rebooted. The run goes on.";
 
-    private final AnyPlan plans;
+    private final PlanCheck plans;
     private final PowerOffGate powerOff;
     private final Transcript transcript;
     private final Decisions decisions;
@@ -43,7 +43,7 @@ public final class RebootGate {
     private final SecondDrain secondDrain;
 
     RebootGate(
-            AnyPlan plans,
+            PlanCheck plans,
             PowerOffGate powerOff,
             Transcript transcript,
             Decisions decisions,
@@ -61,7 +61,7 @@ public final class RebootGate {
     public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
         List<String> nodes = going.stream().map(Target::node).toList();
         return context.cluster().stack().equals(OpenVStorage.STACK)
-                        && plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+                        && plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed
                         && nodes.equals(List.of(surveyed.plan().server()))
                         && skippedDrain(context.runId(), nodes.get(0)).isEmpty()
                 ? secondDrain.advance(context, step, surveyed.plan(), nodes)
@@ -74,7 +74,7 @@ public final class RebootGate {
             return Optional.empty();
         }
         List<String> nodes = going.stream().map(Target::node).toList();
-        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+        if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed
                 && nodes.equals(List.of(surveyed.plan().server()))) {
             return skippedDrain(context.runId(), nodes.get(0))
                     .or(() -> owed(context, surveyed.plan()))

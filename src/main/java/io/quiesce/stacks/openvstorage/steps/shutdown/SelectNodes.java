@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepRefused;
@@ -8,7 +9,6 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.planning.ApprovedPlan;
 import java.util.List;
 import java.util.Objects;
 import org.camunda.bpm.engine.delegate.BpmnError;
@@ -33,10 +33,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class SelectNodes implements JavaDelegate {
 
-    private final ApprovedPlan plans;
+    private final PlanCheck plans;
     private final ShutdownRecords records;
 
-    SelectNodes(ApprovedPlan plans, ShutdownRecords records) {
+    SelectNodes(PlanCheck plans, ShutdownRecords records) {
         this.plans = plans;
         this.records = records;
     }
@@ -47,7 +47,7 @@ final class SelectNodes implements JavaDelegate {
         try {
             ShutdownRecord record = records.of(runId);
             List<NodeToPowerOff> selected = PowerOffSelection.of(
-                    plans.of(runId, SurveyedShutdown.class).plan(),
+                    plans.requireApproved(runId, SurveyedShutdown.class).plan(),
                     Objects.toString(execution.getVariable("group"), ""),
                     Objects.toString(execution.getVariable("position"), ""));
             execution.setVariable("nodesLeft", selected.stream().anyMatch(node -> !record.isStopped(node.node())));

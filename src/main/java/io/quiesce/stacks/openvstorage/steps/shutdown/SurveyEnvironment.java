@@ -7,6 +7,7 @@ import io.quiesce.inventory.VPool;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
@@ -15,8 +16,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
@@ -41,13 +41,13 @@ import org.springframework.stereotype.Component;
 final class SurveyEnvironment implements PlanSurvey {
 
     private final EnvironmentProbe look;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final BatteryPlans battery;
 
     SurveyEnvironment(
-            EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes, BatteryPlans battery) {
+            EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes, BatteryPlans battery) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;

@@ -7,6 +7,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
@@ -16,8 +17,7 @@ import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +46,11 @@ import org.springframework.stereotype.Component;
 final class SurveyServer implements PlanSurvey {
 
     private final EnvironmentProbe look;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
 
-    SurveyServer(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
+    SurveyServer(EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
@@ -13,8 +14,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +34,11 @@ import org.springframework.stereotype.Component;
 final class SurveyServerReboot implements PlanSurvey {
 
     private final EnvironmentProbe probe;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
 
-    SurveyServerReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
+    SurveyServerReboot(EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;

@@ -12,7 +12,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
@@ -46,14 +46,14 @@ final class WaitUntilAsBefore implements Step {
     private final RecordPerRun<HealthRecord> healthRecords;
     private final ChangesInEffect changes;
     private final ShutdownRecords records;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
 
     WaitUntilAsBefore(
             EnvironmentProbe probe,
             RecordPerRun<HealthRecord> healthRecords,
             ChangesInEffect changes,
             ShutdownRecords records,
-            ApprovedPlan plans) {
+            NewPlans plans) {
         this.probe = probe;
         this.healthRecords = healthRecords;
         this.changes = changes;

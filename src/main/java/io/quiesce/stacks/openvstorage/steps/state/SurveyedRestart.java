@@ -26,4 +26,14 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
         }
         return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
     }
+
+    @Override
+    public boolean mayChange(String bean, String node) {
+        return switch (bean) {
+            case "switchOnNodes", "forceOffNodes" -> !plan.leftAlone().contains(node);
+            case "startVirtualMachines" ->
+                plan.machines().stream().anyMatch(guest -> guest.node().equals(node));
+            default -> true;
+        };
+    }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,5 +98,18 @@ public record SurveyedShutdown(
             return 0;
         }
         return reboot.guestsToStart(plan).isEmpty() ? 2 : 3;
+    }
+
+    @Override
+    public boolean mayChange(String bean, String node) {
+        return switch (bean) {
+            case "powerOffNodes" ->
+                Stream.of(plan.extras(), plan.masters(), plan.backends())
+                        .flatMap(List::stream)
+                        .anyMatch(planned -> planned.node().equals(node));
+            case "askVirtualMachinesToStop", "destroyVirtualMachines", "startVirtualMachines" ->
+                !plan.ofOneServer() || plan.server().equals(node);
+            default -> true;
+        };
     }
 }

@@ -2,13 +2,13 @@ package io.quiesce.stacks.vxvm.steps.leave;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.vxvm.steps.recovery.SampleRecovery;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.steps.support.SharedSteps;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 

@@ -8,6 +8,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
@@ -28,8 +29,7 @@ import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +43,12 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LeavePlanner {
 
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
     private final NodeChanges changes;
     private final UndoneChanges undone;
 
-    LeavePlanner(ApprovedPlan plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
+    LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
         this.changes = changes;
         this.undone = undone;
         this.plans = plans;

@@ -2,10 +2,10 @@ package io.quiesce.stacks.vxvm.steps.reboot;
 
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.leave.LeavePlanner;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
-import io.quiesce.steps.planning.PlanSurvey;
 import org.springframework.stereotype.Component;
 
 @Described(

@@ -9,6 +9,7 @@ import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
@@ -23,8 +24,7 @@ import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.planning.PlanSurvey;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +47,10 @@ final class SurveyBeforeRejoin implements PlanSurvey {
 
     private final NodeChanges changes;
     private final UndoneChanges undone;
-    private final ApprovedPlan plans;
+    private final NewPlans plans;
     private final HostCheck hosts;
 
-    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, ApprovedPlan plans, HostCheck hosts) {
+    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
         this.changes = changes;
         this.undone = undone;
         this.plans = plans;

@@ -2,9 +2,9 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.lease.Lease;
-import io.quiesce.runbooks.approval.PlanRow;
-import io.quiesce.runbooks.approval.PlanView;
-import io.quiesce.runbooks.approval.PlanView.HeldVolume;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.PlanView.HeldVolume;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
@@ -12,8 +13,6 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import io.quiesce.steps.planning.ApprovedPlan;
-import io.quiesce.steps.support.StepFailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ public record RejoinPlan(
         }
         SurveyedLeave leave = context.approvedPlan(SurveyedLeave.class);
         if (!leave.reboots()) {
-            throw ApprovedPlan.refusal(StepFailureReason.NOT_IN_PLAN, "The approved plan has no rejoin.");
+            throw GateRefusal.NOT_IN_PLAN.because("The approved plan has no rejoin.");
         }
         return afterReboot(leave.plan(), leave.earlier());
     }

@@ -7,6 +7,7 @@ import io.quiesce.core.facts.Surveyed;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -62,5 +63,13 @@ public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean rebo
     @Override
     public int actsAfterReboot() {
         return reboots ? RebootActs.after(plan, earlier).size() : 0;
+    }
+
+    /** The other steps move groups, primaries and the master, and so send changes to the remaining members too. */
+    @Override
+    public boolean mayChange(String bean, String node) {
+        return plan.node().equals(node)
+                || !Set.of("haltOtherApplications", "leaveCluster", "closeGabPorts")
+                        .contains(bean);
     }
 }

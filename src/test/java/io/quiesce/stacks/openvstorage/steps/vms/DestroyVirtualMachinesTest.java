@@ -14,20 +14,21 @@ import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.ForceToConfirm;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Plans;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.run.step.StepServices;
-import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.SpareNodes;
-import io.quiesce.steps.planning.ApprovedPlan;
+import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.time.Clock;
 import java.time.Instant;
@@ -53,10 +54,12 @@ class DestroyVirtualMachinesTest {
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
     private final ControllersInMemory locks = new ControllersInMemory();
-    private final ApprovedPlan approved = new ApprovedPlan(
-            locks.leases(),
+    private final NewPlans approved = new NewPlans(plans, (run, given) -> PlanFixtures.NOTHING_DRAWN);
+    private final PlanCheck check = PlanFixtures.planCheck(
+            locks,
             plans,
-            PlanFixtures.engineWith(() -> plans.of(RUN).orElseThrow().hash()),
+            SurveyedShutdown.class,
+            () -> plans.of(RUN).orElseThrow().hash(),
             (run, given) -> PlanFixtures.NOTHING_DRAWN);
     private final OpenChanges openChanges = new OpenChanges(
             jdbc,
@@ -129,8 +132,7 @@ class DestroyVirtualMachinesTest {
 
     private Outcome destroy() {
         GuestsOfPlan guests = new GuestsOfPlan(decisions, new SpareNodes(), new ChangesInEffect(openChanges));
-        StepServices services =
-                new StepServices(locks.leases(), null, approved, null, new FanOut(Runnable::run, 1), null);
+        StepServices services = new StepServices(locks.leases(), null, check, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
                 .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
     }

@@ -1,0 +1,18 @@
+package io.quiesce.run.execution;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.TranscribingRunner;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import java.util.function.BooleanSupplier;
+
+/** Builds the runners of one round of a step. The assembly implements it, since only that may know SSH. */
+public interface RunnerChain {
+
+    /** Returns the part that records each command and then sends it, as long as this engine owns the step. */
+    TranscribingRunner recorded(Origin origin, BooleanSupplier ownsStep);
+
+    /** Returns the runner that the step gets: the gate, before the recording runner of the context. */
+    CommandRunner gated(StepContext recorded, Step step);
+}

@@ -1,0 +1,160 @@
+package io.quiesce.run.gate;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.remote.power.Power;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/**
+ * The one way from a step to a node. Each command passes these checks, in this order:
+ *
+ * <ol>
+ *   <li><b>Read-only run.</b> A plan-only run or a status run sends no change.
+ *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it.
+ *   <li><b>Release.</b> A cluster that needs a second person gets nothing from an edited runbook that nobody has
+ *       released, and no change from an edited one without an approval.
+ *   <li><b>Plan.</b> The approved plan is unaltered and has the command; see {@link PlanCheck}.
+ *   <li><b>Machine.</b> No patch runs on the node, it is the approved machine, no other run holds it, and it has not
+ *       rebooted unexpectedly.
+ * </ol>
+ *
+ * <p>The clean-up removes only what its run has made, and must work whatever has become of the plan or the release. So
+ * it skips the checks 2 to 4. Ending a run's own processes and removing their job directories needs no check.
+ * Thread-safe.
+ */
+@Component
+public final class CommandGate {
+
+    /** These steps send no line of an editor's. The last one only reads. */
+    private static final Set<String> CLEAN_UP = Set.of("cleanUpRun", "cleanUpDeletedRun", "reportNodeStates");
+
+    private final ReadOnlyRuns readOnlyRuns;
+    private final ReadOnlyStop readOnlyStop;
+    private final Plans plans;
+    private final Decisions decisions;
+    private final RunbookTerms runbooks;
+    private final PlanCheck planCheck;
+    private final MachineCheck patchGuard;
+    private final MachineCheck sameMachines;
+
+    CommandGate(
+            ReadOnlyRuns readOnlyRuns,
+            ReadOnlyStop readOnlyStop,
+            Plans plans,
+            Decisions decisions,
+            RunbookTerms runbooks,
+            PlanCheck planCheck,
+            @Qualifier("patchGuard") MachineCheck patchGuard,
+            @Qualifier("sameMachines") MachineCheck sameMachines) {
+        this.readOnlyRuns = readOnlyRuns;
+        this.readOnlyStop = readOnlyStop;
+        this.plans = plans;
+        this.decisions = decisions;
+        this.runbooks = runbooks;
+        this.planCheck = planCheck;
+        this.patchGuard = patchGuard;
+        this.sameMachines = sameMachines;
+    }
+
+    /**
+     * Puts the gate before the runner of the context, for one round of a step. The result throws {@link StepRefused}
+     * instead of sending a command that fails one of the first four checks.
+     */
+    public CommandRunner guard(StepContext context, Step step) {
+        CommandRunner machineChecks = patchGuard.guarded(context.with(sameMachines.guarded(context, step)), step);
+        Round round = new Round(context, Step.beanOf(step.getClass()));
+        return machineChecks.sendingThrough((target, command) -> {
+            round.check(target, command);
+            return machineChecks.run(target, command);
+        });
+    }
+
+    /** The gate for probes that belong to no step. No change passes it. */
+    public static CommandRunner withoutChanges(CommandRunner runner) {
+        return runner.sendingThrough((target, command) -> {
+            if (isChange(command)) {
+                throw GateRefusal.READ_ONLY_RUN.because(
+                        "Only a step may change %s. The change was not sent.".formatted(target.node()));
+            }
+            return runner.run(target, command);
+        });
+    }
+
+    static boolean isChange(Command command) {
+        return command.kind().isAct() || Power.isChange(command);
+    }
+
+    /** The threads of a step's nodes share it. What holds for the whole step is asked once for reads and once for changes. */
+    private final class Round {
+
+        private final StepContext context;
+        private final String bean;
+        private final Map<Boolean, PlanCheck.Pass> passes = new HashMap<>();
+
+        Round(StepContext context, String bean) {
+            this.context = context;
+            this.bean = bean;
+        }
+
+        synchronized void check(Target target, Command command) {
+            passes.computeIfAbsent(isChange(command), isChange -> admit(target.cluster(), isChange))
+                    .require(target, command);
+        }
+
+        private PlanCheck.Pass admit(String cluster, boolean isChange) {
+            if (isChange) {
+                requireLockedRun();
+            }
+            if (CLEAN_UP.contains(bean)) {
+                return PlanCheck.Pass.ANYTHING;
+            }
+            if (isChange) {
+                requireApproval();
+            }
+            requireRelease(cluster, isChange);
+            return isChange ? planCheck.passForChanges(context, bean) : planCheck.passForReads(context, bean);
+        }
+
+        private void requireLockedRun() {
+            readOnlyRuns.of(context.runId()).ifPresent(run -> {
+                String why = "The step %s would change a host, but this run is read-only. The change was not sent."
+                        .formatted(context.step());
+                readOnlyStop.stop(run, why);
+                throw GateRefusal.READ_ONLY_RUN.because(why);
+            });
+        }
+
+        private void requireApproval() {
+            String runId = context.runId();
+            if (plans.approvers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
+                return;
+            }
+            // without a plan, the answer to the editor's own question is all the approval there is
+            if (runbooks.hasPlan(runId)
+                    || decisions
+                            .latest(runId, decision -> decision.is("approve"))
+                            .isEmpty()) {
+                throw GateRefusal.PLAN_NOT_APPROVED.because(
+                        "This step would change a host, but the runbook has an approval and nobody has given it yet. "
+                                + "The change was not sent. Draw the step after the approval.");
+            }
+        }
+
+        private void requireRelease(String cluster, boolean isChange) {
+            runbooks.secondPersonRefusal(context.runId(), cluster, isChange).ifPresent(refusal -> {
+                throw refusal;
+            });
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.quiesce.run.gate;
+
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.StepRefused;
+
+/** Why the gate refuses a command. A person cannot skip such a failure. */
+public enum GateRefusal implements FailureReason {
+    /** The run is plan-only or a status run, so it can send no change. */
+    READ_ONLY_RUN,
+    /** The run has no plan, or nobody has approved it. */
+    PLAN_NOT_APPROVED,
+    /** The cluster needs a second person, and nobody has released the edited runbook. */
+    NOT_RELEASED,
+    /** The stored plan or its fingerprint is not the approved one. */
+    PLAN_ALTERED,
+    /** The plan is not for the cluster that the run has locked. */
+    PLAN_FOR_OTHER_CLUSTER,
+    /** The approved plan does not list what the step would do. */
+    NOT_IN_PLAN;
+
+    @Override
+    public String prefix() {
+        return "step";
+    }
+
+    public StepRefused because(String why) {
+        return because("Check the plan", why);
+    }
+
+    /** @param title the name under which people see the failure */
+    public StepRefused because(String title, String why) {
+        return new StepRefused(Failure.of(this, title, why).skippedBy("Nothing can be skipped here."));
+    }
+}

@@ -1,0 +1,217 @@
+package io.quiesce.run.gate;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanDocument.Format;
+import io.quiesce.run.plan.PlanTypes;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.step.ApprovedPlans;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.RuntimeService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Proves that a run has an approved, unaltered plan, and that a command belongs to it. The plan comes from the database,
+ * because whoever completes a task can write process variables. Thread-safe.
+ *
+ * <ul>
+ *   <li>A <b>drawn step</b> must have the inputs that were approved. Each of its changes must match a row by node, line
+ *       and script digest; see {@link RowMatch}.
+ *   <li>A <b>step in Java</b> builds its own lines. The plan must have the step, and the node for that step.
+ *   <li>A <b>read-only command</b> passes until the approval, since the plan lists it as run already. Afterwards a drawn
+ *       step must have the approved inputs. Lines are not compared, because steps add probes of their own.
+ *   <li>A run <b>without a plan</b> has nothing to compare. {@link CommandGate} decides whether it needs one.
+ *   <li>The plan of an <b>earlier release</b> keeps the {@link EarlierComparison}.
+ * </ul>
+ */
+@Component
+public final class PlanCheck implements ApprovedPlans {
+
+    private final Leases leases;
+    private final Plans plans;
+    private final PlanTypes types;
+    private final ObjectProvider<RuntimeService> runtime;
+    private final EarlierComparison earlier;
+    private final Transcript transcript;
+
+    public PlanCheck(
+            Leases leases,
+            Plans plans,
+            PlanTypes types,
+            ObjectProvider<RuntimeService> runtime,
+            EarlierComparison earlier,
+            Transcript transcript) {
+        this.leases = leases;
+        this.plans = plans;
+        this.types = types;
+        this.runtime = runtime;
+        this.earlier = earlier;
+        this.transcript = transcript;
+    }
+
+    /** Checks the single commands of a step that the plan has. */
+    @FunctionalInterface
+    interface Pass {
+
+        Pass ANYTHING = (target, command) -> {};
+
+        /** @throws StepRefused if the plan does not have this command for this node */
+        void require(Target target, Command command);
+    }
+
+    /** @throws StepRefused if nobody has approved the run's plan, or if it is not the one that was approved */
+    public Surveyed requireApproved(String runId) {
+        return requireApproved(plans.of(runId).orElseThrow(PlanCheck::noPlan));
+    }
+
+    @Override
+    public <T extends Surveyed> T requireApproved(String runId, Class<T> type) {
+        return requireApproved(plans.of(runId).orElseThrow(PlanCheck::notApproved), type);
+    }
+
+    /** Like {@link #requireApproved(String)}, for a step that runs of format 1 reach too. Their plans do not name their type. */
+    public Surveyed requireApprovedOfAnyType(String runId, Class<? extends Surveyed> ifUnnamed) {
+        StoredPlan plan = plans.of(runId).orElseThrow(PlanCheck::noPlan);
+        return plan.survey() == null ? requireApproved(plan, ifUnnamed) : requireApproved(plan);
+    }
+
+    /**
+     * Lets a drawn step learn of a refusal before it writes to the run's records. The gate asks again.
+     *
+     * @throws StepRefused if the plan is not approved, or does not have the step with its present inputs
+     */
+    public void requirePlanned(StepContext context, String bean) {
+        Pass unused = passForChanges(context, bean);
+    }
+
+    Pass passForReads(StepContext context, String bean) {
+        if (SharedSteps.isListed(bean)) {
+            plans.of(context.runId())
+                    .filter(plan -> plan.approvedBy() != null
+                            && plan.document().format().compareTo(Format.EVERY_COMMAND) >= 0)
+                    .ifPresent(plan -> passOfDrawnStep(plan, context, bean));
+        }
+        return Pass.ANYTHING;
+    }
+
+    Pass passForChanges(StepContext context, String bean) {
+        return plans.of(context.runId())
+                .filter(plan -> plan.document().format() != Format.NO_ROWS)
+                .map(plan -> SharedSteps.isListed(bean)
+                        ? passOfDrawnStep(plan, context, bean)
+                        : passOfJavaStep(plan, context, bean))
+                .orElse(Pass.ANYTHING);
+    }
+
+    private Pass passOfDrawnStep(StoredPlan plan, StepContext context, String bean) {
+        requireApproved(plan);
+        if (plan.document().format() != Format.PERMITS) {
+            earlier.difference(plan.document(), context, bean).ifPresent(what -> {
+                throw notInPlan(what);
+            });
+            return Pass.ANYTHING;
+        }
+        CommandSpec inputs = CommandSpec.of(bean, context.inputs());
+        List<DrawnRow> rows = RowMatch.rowsOfStep(plan.document().rows(), context.step(), inputs);
+        if (rows.isEmpty()) {
+            throw notInPlan("%s, on %s"
+                    .formatted(
+                            inputs.command().isEmpty() ? "the step " + context.step() : inputs.command(),
+                            inputs.nodes()));
+        }
+        return (target, command) -> {
+            requireClusterOfRun(context, target);
+            if (rows.stream().noneMatch(row -> RowMatch.permits(row, target.node(), command))
+                    && !onlyCollects(context, target, command)) {
+                throw notInPlan("%s, on %s".formatted(command.byUser() ? command.line() : command.id(), target.node()));
+            }
+        };
+    }
+
+    /** A runbook may make a plan without having it approved. Its steps in Java then ask for what they need themselves. */
+    private Pass passOfJavaStep(StoredPlan plan, StepContext context, String bean) {
+        if (plan.approvedBy() == null || plan.document().format() != Format.PERMITS) {
+            return Pass.ANYTHING;
+        }
+        requireApproved(plan);
+        List<String> nodes = plan.document().nodesOfJavaStep(bean);
+        return (target, command) -> {
+            requireClusterOfRun(context, target);
+            if (!nodes.contains(target.node())) {
+                throw notInPlan("a change by the step %s, on %s".formatted(context.step(), target.node()));
+            }
+        };
+    }
+
+    private void requireClusterOfRun(StepContext context, Target target) {
+        if (!target.cluster().equals(leases.ofRun(context.runId()).cluster())) {
+            throw notInPlan("a change in the cluster " + target.cluster());
+        }
+    }
+
+    /** A retry follows the change of an earlier try by that change's full id, which has passed the gate and starts nothing again. */
+    private boolean onlyCollects(StepContext context, Target target, Command command) {
+        return transcript.hasSent(context.runId(), target, command);
+    }
+
+    private Surveyed requireApproved(StoredPlan plan) {
+        return requireApproved(plan, types.typeOf(plan).orElseThrow(PlanCheck::noPlan));
+    }
+
+    private <T extends Surveyed> T requireApproved(StoredPlan plan, Class<T> type) {
+        String cluster = leases.ofRun(plan.runId()).cluster();
+        if (plan.approvedBy() == null) {
+            throw notApproved();
+        }
+        requireFingerprint(plan, plan.document().fingerprint(type));
+        requireFingerprint(plan, fingerprintShownIn(plan.runId()).orElse(null));
+        T approved = plan.document().stackPlan(type);
+        if (!approved.cluster().equals(cluster)) {
+            throw GateRefusal.PLAN_FOR_OTHER_CLUSTER.because(
+                    "The plan is for the cluster %s, but the run holds %s.".formatted(approved.cluster(), cluster));
+        }
+        return approved;
+    }
+
+    private static void requireFingerprint(StoredPlan plan, @Nullable Object found) {
+        if (!plan.hash().equals(found)) {
+            throw GateRefusal.PLAN_ALTERED.because(
+                    "The plan is not the one that %s approved: its fingerprint is %s, expected %s."
+                            .formatted(plan.approvedBy(), found, plan.hash()));
+        }
+    }
+
+    /** If a phase holds the survey and the approval, only that phase has the variable. */
+    private Optional<Object> fingerprintShownIn(String instanceId) {
+        RuntimeService engine = runtime.getObject();
+        return Optional.ofNullable(engine.getVariable(instanceId, "planHash"))
+                .or(() -> engine.createProcessInstanceQuery().superProcessInstanceId(instanceId).list().stream()
+                        .flatMap(phase -> fingerprintShownIn(phase.getId()).stream())
+                        .findFirst());
+    }
+
+    private static StepRefused noPlan() {
+        return GateRefusal.PLAN_NOT_APPROVED.because("This run has no plan that a person could have approved.");
+    }
+
+    private static StepRefused notApproved() {
+        return GateRefusal.PLAN_NOT_APPROVED.because("Nobody has approved a plan of this run.");
+    }
+
+    private static StepRefused notInPlan(String what) {
+        return GateRefusal.NOT_IN_PLAN.because(
+                "The approved plan does not have what this step is about to do: %s. It was not sent.".formatted(what));
+    }
+}

@@ -1,0 +1,19 @@
+/**
+ * Decides whether a command may reach a node. Begin with {@link io.quiesce.run.gate.CommandGate}.
+ *
+ * <p>A step has no other way to a node than the runner in its context, and that runner is the gate. The gate trusts:
+ *
+ * <ul>
+ *   <li>the database: the plan, who approved it, and which runs are read-only. {@code ApprovePlanRule} and the standing
+ *       approvals write an approval;
+ *   <li>the kind of a command. A step in Java could call a change a read-only command, and so could an editor, whose
+ *       line the plan then shows as read-only;
+ *   <li>the implementations of the four interfaces of this package, which need the deployed diagrams or the hosts.
+ * </ul>
+ *
+ * <p>It does not trust process variables, the planner, the selection of nodes, or the code that fills in placeholders.
+ */
+@NullMarked
+package io.quiesce.run.gate;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.quiesce.run.plan;
+
+import io.quiesce.core.facts.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
+ *
+ * @param rows one for each command, in the order in which a run reaches them
+ * @param findings findings about these commands, such as why one cannot be carried out
+ * @param scripts the text of each script and of each file that one uses, by name
+ * @param idle the paths of the steps that will send nothing. The view of the plan leaves their rows out
+ * @param javaSteps the nodes that the run has not left out, for the bean name of each step in Java that changes hosts
+ * @param runbookSha256 covers all files of the runbook
+ */
+public record DrawnPlan(
+        List<DrawnRow> rows,
+        List<Finding> findings,
+        Map<String, String> scripts,
+        Set<List<String>> idle,
+        Map<String, List<String>> javaSteps,
+        String runbookSha256) {
+
+    /** Marks the start of a value that is not known yet. */
+    public static final String GAP = "‹";
+
+    public DrawnPlan {
+        rows = List.copyOf(rows);
+        findings = List.copyOf(findings);
+        scripts = Map.copyOf(scripts);
+        idle = Set.copyOf(idle);
+        javaSteps = Map.copyOf(javaSteps);
+    }
+
+    public DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
+        this(rows, findings, Map.of(), Set.of(), Map.of(), "");
+    }
+}

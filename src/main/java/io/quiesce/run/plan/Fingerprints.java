@@ -1,0 +1,93 @@
+package io.quiesce.run.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.RecordedCheck;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Computes the fingerprint of a plan. It covers codes and values and no sentence of Quiesce's, so a release that rewords
+ * a plan asks for no new approval. Stored plans are checked against it, so none of these formulas may ever change. Pure.
+ */
+final class Fingerprints {
+
+    private Fingerprints() {}
+
+    /**
+     * @param work the result of {@link #ofWork}
+     * @param values further parts of the plan that hold no wording
+     */
+    static String ofPlan(String work, List<JsonNode> values, List<Finding> findings, List<RecordedCheck> checks) {
+        Canonical text = new Canonical("quiesce plan 2").add(work);
+        values.forEach(value -> text.add(value.toString()));
+        // findings are sorted by their sentences
+        text.list(
+                "findings", findings.stream().map(Fingerprints::facts).sorted().toList());
+        for (RecordedCheck check : checks) {
+            text.add(check.id()).add(check.line()).add(Json.write(check.order()));
+            check.results().forEach(result -> text.add(result.subject())
+                    .add(String.valueOf(result.objectsCut()))
+                    .list(result.status().name(), result.objectNames()));
+        }
+        return text.sha256();
+    }
+
+    private static String facts(Finding finding) {
+        Canonical text =
+                new Canonical(finding.severity().name()).add(finding.subject()).add(String.valueOf(finding.kind()));
+        new TreeMap<>(finding.values()).forEach(text::list);
+        return text.add(Objects.requireNonNullElse(finding.code(), finding.text()))
+                .toString();
+    }
+
+    /** The fingerprint of what a run will do. Equals that of the stack if the diagram sends no command itself. */
+    static String ofWork(String ofStack, List<DrawnRow> rows) {
+        if (rows.isEmpty()) {
+            return ofStack;
+        }
+        Canonical text = new Canonical(ofStack);
+        for (DrawnRow row : rows) {
+            text.add(row.element()).list(row.atOnce(), row.nodes());
+            if (row.permit() == null) {
+                addReleasedRow(row, text);
+            } else {
+                text.list(row.details().part().name(), row.details().path())
+                        .add(Json.write(row.permit()))
+                        .add(row.scriptDigest())
+                        .add(String.valueOf(row.forceful()))
+                        .add(row.status().name())
+                        .add(row.mark().name());
+            }
+        }
+        return text.sha256();
+    }
+
+    private static void addReleasedRow(DrawnRow row, Canonical text) {
+        text.add(row.what()).add(row.when()).add(String.valueOf(row.forceful()));
+        DrawnRow.Details details = row.details();
+        if (!details.equals(DrawnRow.Details.NONE)) {
+            text.list(details.part().name(), details.path())
+                    .list(details.kind().name(), details.settings())
+                    .add(details.repeat())
+                    .add(details.parallel())
+                    .add(row.after())
+                    .add(row.status().name())
+                    .add(row.mark().name());
+        }
+        if (details.script() != null) {
+            text.add(row.scriptDigest());
+        }
+    }
+
+    /** @param viewDigest empty in the plans of the first two releases */
+    static String ofReleasedPlan(String work, String viewDigest, JsonNode checks) {
+        String shown = viewDigest.isEmpty()
+                ? work
+                : new Canonical(work).add(viewDigest).sha256();
+        return checks.isArray() ? new Canonical(shown).add(checks.toString()).sha256() : shown;
+    }
+}

@@ -1,0 +1,32 @@
+package io.quiesce.run.plan;
+
+import io.quiesce.core.facts.StepKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the rows of a plan in which steps that happen together share a number. Not thread-safe. */
+public final class NumberedRows {
+
+    private final List<PlanRow> rows = new ArrayList<>();
+    private int number = 1;
+    private boolean isNumberUsed;
+
+    public void add(String node, @Nullable String role, StepKind kind, String what) {
+        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null));
+        isNumberUsed = true;
+    }
+
+    /** Does nothing while the current number has no step, so the numbers have no gaps. */
+    public void nextNumber() {
+        if (isNumberUsed) {
+            number++;
+            isNumberUsed = false;
+        }
+    }
+
+    public List<PlanRow> rows() {
+        return List.copyOf(rows);
+    }
+}

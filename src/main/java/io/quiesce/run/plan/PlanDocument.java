@@ -1,0 +1,176 @@
+package io.quiesce.run.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.core.facts.Surveyed;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.springframework.util.ConcurrentLruCache;
+
+/** The plan of a run as it is stored, in the format of any release. Each text is parsed once. Immutable. */
+public final class PlanDocument {
+
+    /** What the rows of a plan say. Each format has all that the earlier ones have. */
+    public enum Format {
+        /** Commit 156406e. */
+        NO_ROWS,
+        /** Commit 5995c45a. */
+        CHANGES_ONLY,
+        /** Commit 78f94f8c. */
+        EVERY_COMMAND,
+        /** Each row has a {@link Permit}. */
+        PERMITS
+    }
+
+    private static final String SUBJECT = "the plan of a run";
+    private static final String FINDINGS = "findings";
+    private static final String ROWS = "drawn";
+    private static final String CHECKS = "checkResults";
+    private static final String VIEW = "view";
+    private static final String LISTS_EVERY_COMMAND = "listsEveryCommand";
+    private static final String RUNBOOK = "runbookSha256";
+    private static final String JAVA_STEPS = "nodesOfJavaSteps";
+    private static final String RELEASED_VIEW_DIGEST = "shownSha256";
+
+    /** All other fields are those of the stack's own type. */
+    private static final List<String> SHARED_FIELDS = List.of(
+            ROWS, CHECKS, VIEW, LISTS_EVERY_COMMAND, RUNBOOK, JAVA_STEPS, RELEASED_VIEW_DIGEST, "hashWithoutChecks");
+
+    /** The gate reads the plan for each step of each active run. */
+    private static final ConcurrentLruCache<String, PlanDocument> PARSED =
+            new ConcurrentLruCache<>(8, text -> new PlanDocument(Json.read(SUBJECT, text, ObjectNode.class)));
+
+    private final ObjectNode json;
+    private final List<Finding> findings;
+    private final List<DrawnRow> rows;
+    private final List<RecordedCheck> checks;
+    private final Map<Class<?>, Surveyed> stackPlans = new ConcurrentHashMap<>();
+
+    private PlanDocument(ObjectNode json) {
+        this.json = json;
+        this.findings = list(json.path(FINDINGS), Finding[].class);
+        this.rows = list(json.path(ROWS), DrawnRow[].class);
+        this.checks = list(json.path(CHECKS), RecordedCheck[].class);
+    }
+
+    private static <T> List<T> list(JsonNode array, Class<T[]> type) {
+        return array.isArray() ? List.of(Json.read(SUBJECT, array, type)) : List.of();
+    }
+
+    public static PlanDocument parse(String text) {
+        return PARSED.get(text);
+    }
+
+    /** Joins the plan of a stack and that of the diagram. The view does not have the fingerprint yet. */
+    public static PlanDocument of(Surveyed plan, DrawnPlan drawn, StoredView view) {
+        ObjectNode json = (ObjectNode) Json.treeOf(plan);
+        drawn.findings().forEach(finding -> json.withArray(FINDINGS).add(Json.treeOf(finding)));
+        json.set(ROWS, Json.treeOf(drawn.rows()));
+        json.set(VIEW, view.whole());
+        ObjectNode javaSteps = json.put(RUNBOOK, drawn.runbookSha256()).putObject(JAVA_STEPS);
+        new TreeMap<>(drawn.javaSteps())
+                .forEach((bean, nodes) -> javaSteps.set(
+                        bean,
+                        Json.treeOf(nodes.stream()
+                                .filter(node -> plan.mayChange(bean, node))
+                                .toList())));
+        return new PlanDocument(json.put(LISTS_EVERY_COMMAND, true));
+    }
+
+    public Format format() {
+        if (json.has(JAVA_STEPS)) {
+            return Format.PERMITS;
+        }
+        if (json.path(LISTS_EVERY_COMMAND).asBoolean()) {
+            return Format.EVERY_COMMAND;
+        }
+        return json.has(ROWS) ? Format.CHANGES_ONLY : Format.NO_ROWS;
+    }
+
+    /** Those of the stack, the diagram and the checks. */
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    /** The commands of the diagram, in the order in which a run reaches them. */
+    public List<DrawnRow> rows() {
+        return rows;
+    }
+
+    public List<RecordedCheck> checks() {
+        return checks;
+    }
+
+    /** Returns the nodes that a step in Java may change; none if the diagram does not have that step. */
+    public List<String> nodesOfJavaStep(String bean) {
+        return list(json.path(JAVA_STEPS).path(bean), String[].class);
+    }
+
+    /** Returns empty for the plans of the first two releases. */
+    public Optional<StoredView> view() {
+        return json.get(VIEW) instanceof ObjectNode view ? Optional.of(new StoredView(view)) : Optional.empty();
+    }
+
+    public <T extends Surveyed> T stackPlan(Class<T> type) {
+        return type.cast(
+                stackPlans.computeIfAbsent(type, any -> Json.read(SUBJECT, copy().remove(SHARED_FIELDS), type)));
+    }
+
+    /** Returns what the run will do, to compare it with another plan. */
+    public WholePlan work(Class<? extends Surveyed> type) {
+        return new WholePlan(stackPlan(type), rows);
+    }
+
+    /** Returns the fingerprint that an approval refers to. The plan of an earlier release keeps the one that it had. */
+    public String fingerprint(Class<? extends Surveyed> type) {
+        String work = work(type).hash();
+        if (format() != Format.PERMITS) {
+            return Fingerprints.ofReleasedPlan(
+                    work, json.path(RELEASED_VIEW_DIGEST).asText(), json.path(CHECKS));
+        }
+        List<JsonNode> values = List.of(
+                json.path(RUNBOOK),
+                json.path(JAVA_STEPS),
+                json.path(VIEW).path("vms"),
+                json.path(VIEW).path("volumes"));
+        return Fingerprints.ofPlan(work, values, findings, checks);
+    }
+
+    /** Replaces the checks and the findings that repeat them, in the view too. */
+    public PlanDocument withChecks(List<RecordedCheck> others) {
+        Stream<Finding> kept = findings.stream().filter(finding -> !CheckCode.includes(finding.code()));
+        Stream<Finding> ofChecks = others.stream().flatMap(check -> check.findings().stream());
+        ObjectNode changed = copy();
+        changed.set(FINDINGS, Json.treeOf(Stream.concat(kept, ofChecks).toList()));
+        changed.set(CHECKS, Json.treeOf(others));
+        return new PlanDocument(changed).withView(view -> view.withChecks(others));
+    }
+
+    /** Writes the fingerprint into the view, which forms show. */
+    public PlanDocument signed(Class<? extends Surveyed> type) {
+        return withView(view -> view.withHash(fingerprint(type)));
+    }
+
+    public PlanDocument withView(UnaryOperator<StoredView> change) {
+        return new PlanDocument(
+                copy().set(VIEW, change.apply(view().orElseThrow()).whole()));
+    }
+
+    /** The children are shared, so only whole fields may be replaced. */
+    private ObjectNode copy() {
+        return json.objectNode().setAll(json);
+    }
+
+    public String text() {
+        return json.toString();
+    }
+}

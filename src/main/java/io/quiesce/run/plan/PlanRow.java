@@ -1,0 +1,34 @@
+package io.quiesce.run.plan;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.StepKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of a plan. Forms show the first four components as columns.
+ *
+ * @param order its number, shared by steps that happen together; null if the step has no place in the order
+ * @param node where it runs, as one text
+ * @param role the role of that node; null if the stack has none
+ * @param what the whole step as one text
+ * @param drawn the parts of {@code node} and {@code what}, if the step comes from the diagram
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PlanRow(
+        @Nullable Integer order,
+        String node,
+        @Nullable String role,
+        String what,
+        StepKind kind,
+        @Nullable DrawnStep drawn) {
+
+    /** Returns one row for each act, numbered from 1. */
+    public static List<PlanRow> numbered(List<PlannedAct> acts) {
+        List<PlanRow> rows = new ArrayList<>();
+        acts.forEach(act -> rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null)));
+        return List.copyOf(rows);
+    }
+}

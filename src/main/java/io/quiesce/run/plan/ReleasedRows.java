@@ -1,0 +1,51 @@
+package io.quiesce.run.plan;
+
+import io.quiesce.core.basics.Excerpt;
+import io.quiesce.core.facts.StepKind;
+import io.quiesce.run.plan.DrawnRow.Part;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Words a change as earlier releases stored it, so that the runs that they planned can go on. Pure. */
+public final class ReleasedRows {
+
+    private static final int MAX_CHECK_LENGTH = 60;
+
+    private ReleasedRows() {}
+
+    /** @param rows the rows of one step; returns one row for a change, with the start of its checks, and else none */
+    public static List<DrawnRow> of(List<DrawnRow> rows) {
+        String checks = check(rows, Part.BEFORE, ", if ") + check(rows, Part.AFTER, ", then wait until ");
+        return rows.stream()
+                .filter(row -> row.kind() == StepKind.change)
+                .map(row -> new DrawnRow(
+                        row.element(), row.step(), row.nodes(), row.atOnce(), line(row) + checks, "", false, ""))
+                .toList();
+    }
+
+    /** Whether today's rows hold the changes that an earlier release stored, no others, and no edit of a shipped diagram. */
+    public static boolean areSame(List<DrawnRow> released, List<DrawnRow> today) {
+        List<DrawnRow> changes =
+                today.stream()
+                        .collect(Collectors.groupingBy(row -> row.details().path()))
+                        .values()
+                        .stream()
+                        .flatMap(ofStep -> of(ofStep).stream())
+                        .toList();
+        return today.stream().allMatch(row -> row.mark() == RowMark.NONE)
+                && changes.stream().allMatch(row -> released.stream().anyMatch(listed -> listed.covers(row)))
+                && released.stream().allMatch(listed -> changes.stream().anyMatch(listed::covers));
+    }
+
+    private static String line(DrawnRow row) {
+        return row.what().startsWith(DrawnRow.START_APPLICATIONS) ? DrawnRow.START_APPLICATIONS : row.what();
+    }
+
+    private static String check(List<DrawnRow> rows, Part part, String lead) {
+        return rows.stream()
+                .filter(row -> row.details().part() == part)
+                .findFirst()
+                .map(row -> "%s'%s' exits 0".formatted(lead, Excerpt.of(row.what(), MAX_CHECK_LENGTH)))
+                .orElse("");
+    }
+}

@@ -1,0 +1,72 @@
+package io.quiesce.runbooks.release;
+
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.gate.GateRefusal;
+import io.quiesce.run.gate.RunbookTerms;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.release.RunbookVersions.Standing;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Tells the gate what a run's deployed runbook demands. A cluster that needs a second person gets nothing that one person
+ * alone has written. The gate asks for each step, since that rule may come in the middle of a run. Thread-safe.
+ */
+@Component
+public final class DeployedTerms implements RunbookTerms {
+
+    private static final String TITLE = "Check the runbook";
+    private static final String NOT_SENT = " The command was not sent.";
+
+    private final ClusterRules rules;
+    private final RunbookVersions versions;
+    private final DeployedDiagram diagrams;
+
+    DeployedTerms(ClusterRules rules, RunbookVersions versions, DeployedDiagram diagrams) {
+        this.rules = rules;
+        this.versions = versions;
+        this.diagrams = diagrams;
+    }
+
+    @Override
+    public boolean hasApproval(String runId) {
+        return diagrams.of(runId).runbook().outline().hasApproval();
+    }
+
+    @Override
+    public boolean hasPlan(String runId) {
+        return diagrams.of(runId).runbook().outline().hasSurvey();
+    }
+
+    @Override
+    public Optional<StepRefused> secondPersonRefusal(String runId, String cluster, boolean isChange) {
+        if (!rules.of(cluster).secondPerson()) {
+            return Optional.empty();
+        }
+        String version = diagrams.versionOf(runId);
+        return unreleased(version, cluster)
+                .map(why -> GateRefusal.NOT_RELEASED.because(TITLE, why + NOT_SENT))
+                .or(() -> unapproved(version, cluster)
+                        .filter(why -> isChange)
+                        .map(why -> GateRefusal.PLAN_NOT_APPROVED.because(TITLE, why + NOT_SENT)));
+    }
+
+    public Optional<String> unreleased(String version, String cluster) {
+        return versions.standing(version) == Standing.UNRELEASED
+                ? Optional.of(
+                        "%s needs a second person, and this edited runbook is not released. An approver can release it at /releases/%s."
+                                .formatted(cluster, versions.digest(version)))
+                : Optional.empty();
+    }
+
+    /** Of the shipped runbooks, only a health check changes hosts without an approval: it restarts what has failed. */
+    public Optional<String> unapproved(String version, String cluster) {
+        return versions.standing(version) == Standing.SHIPPED
+                        || versions.drawn(version).outline().hasApproval()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s needs a second person, and this runbook changes hosts without an approval. Draw Approve plan before its first change."
+                                .formatted(cluster));
+    }
+}

@@ -1,0 +1,57 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredView;
+import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.Step;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Stores the plans that the pre-flight checks make. Thread-safe. */
+@Component
+public final class NewPlans {
+
+    private final Plans plans;
+    private final DrawnActs drawn;
+
+    public NewPlans(Plans plans, DrawnActs drawn) {
+        this.plans = plans;
+        this.drawn = drawn;
+    }
+
+    /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
+    public <T extends Surveyed> Optional<T> latest(String runId, Class<T> type) {
+        return plans.of(runId).map(kept -> kept.document().stackPlan(type));
+    }
+
+    /**
+     * Stores the plan of a stack together with the diagram's own commands, replacing any earlier plan of the run.
+     *
+     * @param survey the step that made the plan, recorded so that the survey can be repeated
+     * @param view the stack's part of the plan, uncut
+     */
+    public ShownPlan keep(String runId, Surveyed plan, PlanSurvey survey, PlanView view) {
+        return keep(runId, plan, survey, view, Map.of());
+    }
+
+    /** @param scriptsOfView the text of each script that the steps of the view run, by name */
+    public ShownPlan keep(
+            String runId, Surveyed plan, PlanSurvey survey, PlanView view, Map<String, String> scriptsOfView) {
+        DrawnPlan own = drawn.of(runId, act -> act);
+        Map<String, String> scripts = new HashMap<>(own.scripts());
+        scripts.putAll(scriptsOfView);
+        PlanView whole = DrawnPlanView.addTo(view, own, plan.actsAfterReboot());
+        PlanDocument document = PlanDocument.of(
+                        plan, own, StoredView.of(whole, "").withScripts(scripts))
+                .signed(plan.getClass());
+        StoredView shown = document.view().orElseThrow();
+        plans.keep(runId, plan.cluster(), shown.hash(), document.text(), Step.beanOf(survey.getClass()));
+        return new ShownPlan(shown.hash(), shown.forForm(runId));
+    }
+}

@@ -1,0 +1,67 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.run.gate.EarlierComparison;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.ReleasedRows;
+import io.quiesce.run.step.StepContext;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Plans a step again with the inputs that it has now, and compares the rows as they are shown. Thread-safe. */
+@Component
+public final class PlanAgain implements EarlierComparison {
+
+    private final DrawnActs drawn;
+
+    public PlanAgain(DrawnActs drawn) {
+        this.drawn = drawn;
+    }
+
+    @Override
+    public Optional<String> difference(PlanDocument approved, StepContext context, String bean) {
+        boolean listsEveryCommand = approved.format() == PlanDocument.Format.EVERY_COMMAND;
+        List<List<DrawnRow>> callSites = intendedRows(context, bean).stream()
+                .map(rows -> listsEveryCommand ? rows : ReleasedRows.of(rows))
+                .filter(rows -> !rows.isEmpty())
+                .toList();
+        Predicate<DrawnRow> isApproved = row -> approved.rows().stream().anyMatch(listed -> listed.covers(row));
+        if (callSites.stream().anyMatch(rows -> rows.stream().allMatch(isApproved))) {
+            return Optional.empty();
+        }
+        return callSites.stream()
+                .flatMap(List::stream)
+                .filter(isApproved.negate())
+                .findFirst()
+                .map(row -> "%s, on %s".formatted(row.what(), row.where()))
+                .or(() -> Optional.of("the step " + context.step()));
+    }
+
+    /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
+    private Collection<List<DrawnRow>> intendedRows(StepContext context, String bean) {
+        Set<String> elements = new TreeSet<>();
+        List<DrawnRow> all = drawn.rowsOf(context.runId(), act -> {
+            if (!act.bean().equals(bean) || !act.element().equals(context.step())) {
+                return act;
+            }
+            elements.add(act.qualifiedId());
+            Map<String, String> inputs = new HashMap<>(context.inputs());
+            // a task of the same id in another phase must go on naming its own answer
+            inputs.put("keepAs", act.input("keepAs"));
+            return act.with(inputs);
+        });
+        return all.stream()
+                .filter(row -> elements.contains(row.element()))
+                .collect(Collectors.groupingBy(row -> row.details().path(), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+}

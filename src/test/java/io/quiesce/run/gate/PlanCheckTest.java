@@ -1,0 +1,229 @@
+package io.quiesce.run.gate;
+
+import static io.quiesce.run.step.FailureAssert.assertThatRefusal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.ScriptCall;
+import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.steps.planning.DrawnActs;
+import io.quiesce.steps.planning.NewPlans;
+import io.quiesce.steps.planning.PlanFixtures;
+import io.quiesce.steps.survey.DrawnPlanner;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The planner, the node selection and the placeholders may all be wrong. The gate trusts none of them. */
+class PlanCheckTest {
+
+    private static final String RUN = "run of test-ovs";
+    private static final String STOP = "stop {{pool}} {{osds}}";
+    private static final Duration DEADLINE = Duration.ofSeconds(1);
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+
+    private String planHash = "";
+    private String stop = STOP;
+    private ScriptFiles scripts = ScriptFiles.NONE;
+
+    /** What the planner makes of the cluster's values. */
+    private Map<String, List<String>> values = Map.of("pool", List.of("a"));
+
+    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
+            List.of(
+                    PlanFixtures.act("Ask", "runCommand", Map.of("nodes", "all", "command", "count", "keepAs", "osds")),
+                    PlanFixtures.act("Stop", "runCommand", inputs(stop), Placement.ALWAYS, scripts),
+                    PlanFixtures.act("Off", "powerOffNodes", Map.of())),
+            PlanFixtures.whole(PlanFixtures.TEST_OVS),
+            values);
+
+    private final PlanCheck check = PlanFixtures.planCheck(kept, plans, OffPlan.class, () -> planHash, drawn);
+
+    record OffPlan(String cluster, String hash, List<PlannedAct> acts, List<Finding> findings) implements Surveyed {
+        @Override
+        public boolean mayChange(String bean, String node) {
+            return node.equals("n2");
+        }
+    }
+
+    private static Map<String, String> inputs(String line) {
+        return Map.of("nodes", "n1,n2", "command", line, "acts", "yes");
+    }
+
+    @BeforeEach
+    void holdACluster() {
+        kept.hold("test-ovs");
+    }
+
+    private void plan() {
+        planHash = new NewPlans(plans, drawn)
+                .keep(
+                        RUN,
+                        new OffPlan("test-ovs", "off", List.of(), List.of()),
+                        new PlanFixtures.Look(OffPlan.class),
+                        new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
+                .hash();
+    }
+
+    private void approve() {
+        plan();
+        plans.approve(RUN, "olga");
+    }
+
+    private PlanCheck.Pass pass(String task, String bean, Map<String, String> inputs) {
+        return check.passForChanges(
+                new StepContext(
+                        RUN,
+                        "work",
+                        task,
+                        "olga",
+                        inputs,
+                        0,
+                        Instant.EPOCH,
+                        new ScriptedCommandRunner(),
+                        ServicesForSteps.BARE),
+                bean);
+    }
+
+    private void send(String node, String line) {
+        pass("Task_Stop", "runCommand", inputs(stop)).require(new Target("test-ovs", node), usersChange(line));
+    }
+
+    private static Command usersChange(String line) {
+        return Command.act("command", line, DEADLINE).fromUser();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop 'a' '7'", "stop 'a' '7' '8'", "stop 'a' 'it'\\''s; reboot'"})
+    void aGapTakesAnyQuotedValues(String line) {
+        approve();
+
+        assertThatCode(() -> send("n1", line)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stop 'b' '7'",
+                "stop 'a' 7",
+                "stop 'a' '7'; reboot",
+                "stop 'a' '7' $(reboot) '8'",
+                "stop 'a' '7",
+                "stop 'a' {{osds}}"
+            })
+    void aFaultyPlaceholderIsRefused(String line) {
+        approve();
+
+        assertThatRefusal(() -> send("n1", line))
+                .hasReason(GateRefusal.NOT_IN_PLAN)
+                .mentions(line);
+    }
+
+    @Test
+    void aFaultyNodeSelectionIsRefused() {
+        approve();
+
+        assertThatRefusal(() -> send("n3", "stop 'a' '7'"))
+                .hasReason(GateRefusal.NOT_IN_PLAN)
+                .mentions("on n3");
+    }
+
+    /** A comparison that plans the step again would make the same mistake twice, and find no difference. */
+    @Test
+    void aFaultyPlannerIsRefused() {
+        values = Map.of("pool", List.of("harmless"));
+        approve();
+
+        assertThatRefusal(() -> send("n1", "stop 'a' '7'")).hasReason(GateRefusal.NOT_IN_PLAN);
+    }
+
+    @Test
+    void aNodeOfTheSameNameInAnotherClusterIsRefused() {
+        approve();
+
+        assertThatRefusal(() -> pass("Task_Stop", "runCommand", inputs(STOP))
+                        .require(new Target("other", "n1"), usersChange("stop 'a' '7'")))
+                .hasReason(GateRefusal.NOT_IN_PLAN)
+                .mentions("other");
+    }
+
+    @Test
+    void aStepWithOtherInputsOrAnotherIdIsRefused() {
+        approve();
+
+        assertThatRefusal(() -> pass("Task_Stop", "runCommand", inputs("stop all")))
+                .hasReason(GateRefusal.NOT_IN_PLAN);
+        assertThatRefusal(() -> pass("Task_New", "runCommand", inputs(STOP))).hasReason(GateRefusal.NOT_IN_PLAN);
+    }
+
+    @Test
+    void aStepInJavaChangesOnlyTheNodesThatThePlanHasForIt() {
+        approve();
+        Command off = Command.lastAct("power-off", "poweroff", DEADLINE);
+        PlanCheck.Pass planned = pass("Task_Off", "powerOffNodes", Map.of());
+
+        planned.require(new Target("test-ovs", "n2"), off);
+        assertThatRefusal(() -> planned.require(new Target("test-ovs", "n1"), off))
+                .hasReason(GateRefusal.NOT_IN_PLAN);
+        assertThatRefusal(() -> pass("Task_Off", "forceOffNodes", Map.of()).require(new Target("test-ovs", "n2"), off))
+                .hasReason(GateRefusal.NOT_IN_PLAN);
+    }
+
+    @Test
+    void theFingerprintAndTheApprovalCoverAFileThatAScriptUses() {
+        stop = "scripts/stop.sh";
+        scripts = ScriptFiles.of(Map.of("stop.sh", "# uses: lib.sh", "lib.sh", "one"));
+        approve();
+        String approvedHash = planHash;
+        PlanCheck.Pass pass = pass("Task_Stop", "runCommand", inputs(stop));
+        pass.require(new Target("test-ovs", "n1"), callOfScript());
+
+        scripts = ScriptFiles.of(Map.of("stop.sh", "# uses: lib.sh", "lib.sh", "two"));
+
+        assertThatRefusal(() -> pass.require(new Target("test-ovs", "n1"), callOfScript()))
+                .hasReason(GateRefusal.NOT_IN_PLAN);
+        plan();
+        assertThat(planHash).isNotEqualTo(approvedHash);
+    }
+
+    private Command callOfScript() {
+        return usersChange(stop).withScript(new ScriptCall(scripts.require(stop), Map.of()));
+    }
+
+    @Test
+    void nothingPassesBeforeTheApproval() {
+        plan();
+
+        assertThatRefusal(() -> send("n1", "stop 'a' '7'")).hasReason(GateRefusal.PLAN_NOT_APPROVED);
+    }
+
+    @Test
+    void aRunWithoutAPlanOrWithOneOfTheFirstReleaseHasNothingToCompare() {
+        assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
+
+        plans.keep(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
+
+        assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,16 @@
+package io.quiesce.run.plan;
+
+import io.quiesce.Part;
+import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+@Tag(Part.POSTGRESQL)
+final class PlansOnPostgresIT extends PlansTest {
+
+    @Override
+    DataSource database() {
+        return new DriverManagerDataSource(Postgres.empty().url());
+    }
+}
