@@ -29,7 +29,7 @@ name_event() {
   fail "file $file was changed"
 }
 
-for tool in ssh-keygen sha256sum; do
+for tool in ssh-keygen sha256sum awk; do
   command -v $tool >/dev/null || { echo "This script needs $tool." >&2; exit 2; }
 done
 [ -f "$signers" ] || { echo "There is no file $signers. Run this script in the unpacked export." >&2; exit 2; }
@@ -57,7 +57,7 @@ for file in * .[!.]* ..?* seals/* seals/.* events/* events/.* records/* records/
   [ "$n" -le "$last" ] || last=$n
 done
 
-n=0 head=$(printf %064d 0) reached='' sealed='' removed=''
+n=0 head=$(printf %064d 0) reached=''
 while [ $n -lt "$last" ]; do
   n=$((n + 1)) number='' previous='' events='' listed='' records=''
   seal=seals/$n.txt
@@ -67,13 +67,12 @@ while [ $n -lt "$last" ]; do
   while read -r key value name; do
     case $key$value$name in *[!A-Za-z0-9:._-]*) fail "seal $n was changed" ;; esac
     case $key in
-      quiesce-seal | time | engine) ;;
+      quiesce-seal | time | engine | removed) ;;
       number) number=$value ;;
       previous) previous=$value ;;
       events) events=$value ;;
       event) listed="$listed $value:$name" ;;
       record) records="$records $value:$name" ;;
-      removed) removed="$removed $value" ;;
       *) fail "seal $n was changed" ;;
     esac
   done <$seal
@@ -83,7 +82,6 @@ while [ $n -lt "$last" ]; do
   [ "$(sum <events/$n.jsonl)" = "$events" ] || name_event events/$n.jsonl
   for entry in $records; do
     run=${entry#*:}
-    sealed="$sealed $run"
     [ ! -f "records/$run.json" ] || [ "$(sum <"records/$run.json")" = "${entry%%:*}" ] ||
       fail "the record of run $run was changed"
   done
@@ -92,13 +90,21 @@ while [ $n -lt "$last" ]; do
 done
 
 [ -z "$expected" ] || [ -n "$reached" ] || fail "the expected seal is missing"
-for run in $sealed; do
-  [ -f "records/$run.json" ] || has "$removed" "$run" || fail "the record of run $run is missing"
-done
-for file in records/*.json; do
-  run=${file#records/}
-  [ ! -f "$file" ] || has "$sealed" "${run%.json}" || fail "the record of run ${run%.json} was added"
-done
+fault=$(printf '%s\n' records/*.json | awk -v seals=$n '
+  /^records\/[^*]/ { run = substr($0, 9, length($0) - 13); files[++fileCount] = run; present[run] }
+  END {
+    for (n = 1; n <= seals; n++) {
+      seal = "seals/" n ".txt"
+      while ((getline <seal) > 0) {
+        if ($1 == "record") { runs[++runCount] = $3; sealed[$3] }
+        if ($1 == "removed") removed[$2]
+      }
+      close(seal)
+    }
+    for (i = 1; i <= runCount; i++) if (!(runs[i] in present || runs[i] in removed)) { print runs[i], "is missing"; exit }
+    for (i = 1; i <= fileCount; i++) if (!(files[i] in sealed)) { print files[i], "was added"; exit }
+  }') || { echo "awk could not compare the records with the seals." >&2; exit 2; }
+[ -z "$fault" ] || fail "the record of run $fault"
 
 echo "INTACT up to seal $n, hash $head"
 [ -n "${1:-}" ] || echo "Not checked: whose keys these are. Name your own copy of allowed_signers."

@@ -80,12 +80,12 @@ record Auditor(Path desk) {
         return new Verdict(Commands.run(console, arguments), out.toString(UTF_8));
     }
 
-    /** Runs the export's script with nothing on its path but the two programs that it may use. */
+    /** Runs the export's script with nothing on its path but the three programs that it may use. */
     Verdict script(Path folder, String... arguments) throws IOException, InterruptedException {
         Path tools = desk.resolve("tools");
         if (!Files.exists(tools)) {
             Files.createDirectory(tools);
-            for (String tool : List.of("ssh-keygen", "sha256sum")) {
+            for (String tool : List.of("ssh-keygen", "sha256sum", "awk")) {
                 Files.createSymbolicLink(tools.resolve(tool), program(tool));
             }
         }
