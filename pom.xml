@@ -587,7 +587,7 @@
         <configuration>
           <mainClass>io.quiesce.Quiesce</mainClass>
           <!-- spring-boot:run switches the optimising compiler off, which shrinks the code cache to 48 MB. Runs can fill that. -->
-          <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError -XX:ReservedCodeCacheSize=240m</jvmArguments>
+          <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError -XX:ReservedCodeCacheSize=240m -Xms256m -XX:+UseSerialGC -XX:MetaspaceSize=128m</jvmArguments>
         </configuration>
       </plugin>
       <plugin>
@@ -747,6 +747,37 @@
       <id>deb</id>
       <build>
         <plugins>
+          <!-- Java can archive classes only from plain jars. A trial start lists those that postinst archives. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unpack-for-deb</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="deb" location="${project.build.directory}/deb"/>
+                    <delete dir="${deb}"/>
+                    <mkdir dir="${deb}/trial"/>
+                    <java jar="${project.build.directory}/${project.build.finalName}.jar" fork="true" failonerror="true">
+                      <jvmarg value="-Djarmode=tools"/>
+                      <arg line="extract --application-filename quiesce.jar --destination"/>
+                      <arg file="${deb}/program"/>
+                    </java>
+                    <java jar="${deb}/program/quiesce.jar" dir="${deb}/trial" output="${deb}/trial/log" fork="true" failonerror="true">
+                      <jvmarg value="-XX:DumpLoadedClassList=${deb}/program/classes.list"/>
+                      <jvmarg value="-Dspring.context.exit=onRefresh"/>
+                      <arg value="--quiesce.inventory=${project.basedir}/src/test/resources/engine/inventory.yml"/>
+                    </java>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
@@ -776,9 +807,12 @@
                       </mapper>
                     </data>
                     <data>
-                      <type>file</type>
-                      <src>${project.build.directory}/${project.build.finalName}.jar</src>
-                      <dst>/usr/share/quiesce/quiesce.jar</dst>
+                      <type>directory</type>
+                      <src>${project.build.directory}/deb/program</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quiesce</prefix>
+                      </mapper>
                     </data>
                     <data>
                       <type>file</type>

@@ -99,6 +99,9 @@ class DebianPackageIT {
                 .contains("/var/lib/quiesce/new-password")
                 .doesNotContain(password);
 
+        done(
+                "java -Xshare:on -XX:SharedArchiveFile=/var/cache/quiesce/classes.jsa -jar /usr/share/quiesce/quiesce.jar --version");
+
         done(newerPackage());
         assertThat(done(install.get(0).lines().findFirst().orElseThrow())).doesNotContain("Quiesce starts when");
         awaitReady();
@@ -112,6 +115,7 @@ class DebianPackageIT {
         assertThat(debian.run("systemctl is-active quiesce").code()).isNotZero();
         assertThat(done("ls /var/lib/quiesce/data")).contains("quiesce.mv.db");
         assertThat(debian.run("ls /etc/quiesce/application.yml").code()).isNotZero();
+        assertThat(debian.run("ls /var/cache/quiesce").code()).isNotZero();
 
         done("rm -r /var/lib/quiesce /etc/quiesce && deluser --system quiesce");
         done(install.get(0));
