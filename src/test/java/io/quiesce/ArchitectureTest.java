@@ -60,9 +60,8 @@ class ArchitectureTest {
     /** The files that name Camunda's tables. This list may only shrink. */
     private static final String USE_ENGINE_TABLES =
             """
-            ActivityQueries AlarmRows CountQueries DeletedHistory Evidence JobLocks LabDatabase Leases LongestWaits
-            MatterRows OldRuns PowerFailureRuns RunConditions RunIndex RunList RunSearch RunsByWord TextLimits
-            WordsOfEarlierRuns WorkRows
+            ActivityQueries DeletedHistory EngineViews Evidence HistoricRuns JobLocks LabDatabase RowsOfEarlierRuns
+            TextLimits WordsOfEarlierRuns
             """;
 
     /** Camunda 7 is at its end of life, and each of these files is a place where a fork of it may differ. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,12 @@ public final class Lab implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Lab.class);
     private static final long LOOK_EVERY_MILLIS = 25;
 
+    /** For files that somebody edits by hand. */
+    private static final long LOOK_WHEN_IDLE_MILLIS = 500;
+
+    /** A command may leave a process behind that changes the node a little later. */
+    private static final Duration BUSY_FOR = Duration.ofSeconds(10);
+
     private final DirectoryLock lock;
     private final Path directory;
     private final LabPrograms programs;
@@ -41,6 +48,8 @@ public final class Lab implements AutoCloseable {
     private final List<LabCluster> clusters = new ArrayList<>();
     private final AtomicInteger shutdowns = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    private volatile long lastActivityNanos = System.nanoTime();
 
     private Lab(Path directory, LabOptions options, String resources, DirectoryLock lock) {
         this.lock = lock;
@@ -92,7 +101,16 @@ public final class Lab implements AutoCloseable {
         }
         LabInventoryFiles.write(directory, clusters, controllerAccess);
         clusters.forEach(cluster -> cluster.nodes().forEach(LabNode::look));
-        scheduler.every(LOOK_EVERY_MILLIS, this::look);
+        scheduler.repeat(this::look, this::millisUntilNextLook);
+    }
+
+    /** A node has got a command, is going down or is booting. */
+    void noteActivity() {
+        lastActivityNanos = System.nanoTime();
+    }
+
+    private long millisUntilNextLook() {
+        return System.nanoTime() - lastActivityNanos < BUSY_FOR.toNanos() ? LOOK_EVERY_MILLIS : LOOK_WHEN_IDLE_MILLIS;
     }
 
     private void look() {

@@ -171,6 +171,7 @@ public final class LabNode implements ControlledMachine {
      * shutdown cuts its own connection, as happens on real hosts.
      */
     boolean cutsThisAnswer() {
+        lab.noteActivity();
         synchronized (this) {
             look();
             if (!goingDown || shutdownAnswered) {
@@ -191,6 +192,9 @@ public final class LabNode implements ControlledMachine {
         double now = seconds();
         boolean on = isRunning(power);
         JsonNode goingDownAt = power.path("goingDownAt");
+        if (goingDownAt.isNumber() || power.path("bootingUntil").isNumber()) {
+            lab.noteActivity();
+        }
         boolean begun = now >= power.path("startsAt").asDouble(0);
         if (on && begun && goingDownAt.isNumber()) {
             advanceShutdown(now >= goingDownAt.asDouble());

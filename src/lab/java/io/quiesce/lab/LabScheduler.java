@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /** Runs the lab's background work: now, after a delay at the lab's pace, or again and again. Thread-safe. */
 final class LabScheduler implements Executor {
@@ -37,8 +38,15 @@ final class LabScheduler implements Executor {
         }
     }
 
-    void every(long realMillis, Runnable task) {
-        timer.scheduleWithFixedDelay(task, realMillis, realMillis, TimeUnit.MILLISECONDS);
+    /** Repeats a task until the timer stops. The pauses are in real time. */
+    void repeat(Runnable task, LongSupplier pauseMillis) {
+        timer.schedule(
+                () -> {
+                    task.run();
+                    repeat(task, pauseMillis);
+                },
+                pauseMillis.getAsLong(),
+                TimeUnit.MILLISECONDS);
     }
 
     void stopTimer() {

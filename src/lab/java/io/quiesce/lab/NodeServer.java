@@ -81,8 +81,10 @@ final class NodeServer {
         ssh.setSubsystemFactories(List.of());
         ssh.setChannelFactories(List.of(new CommandChannels(), DirectTcpipFactory.INSTANCE));
         ssh.setForwardingFilter(ForwardingFilter.asForwardingFilter(null, null, new LoopbackOnly()));
-        ssh.setCommandFactory((channel, line) ->
-                new NodeCommand(node, line, (CommandChannel) channel, lab.launcher(), lab.scheduler()));
+        ssh.setCommandFactory((channel, line) -> {
+            lab.noteActivity();
+            return new NodeCommand(node, line, (CommandChannel) channel, lab.launcher(), lab.scheduler());
+        });
         CoreModuleProperties.TCP_NODELAY.set(ssh, true);
         CoreModuleProperties.SOCKET_REUSEADDR.set(ssh, true);
         CoreModuleProperties.IDLE_TIMEOUT.set(ssh, Duration.ZERO);

@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import io.quiesce.record.transcript.AbortedRuns;
 import io.quiesce.record.transcript.RecordedAbort;
+import io.quiesce.run.row.RunRow;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
@@ -17,7 +18,7 @@ import org.springframework.stereotype.Component;
 public final class UndrawnAbort {
 
     /** The {@code outcome} of a run that this class aborted. Other runs have the id of their end event there. */
-    public static final String OUTCOME = "Aborted";
+    public static final String OUTCOME = RunRow.ABORTED;
 
     private final RuntimeService runtime;
     private final RepositoryService repository;

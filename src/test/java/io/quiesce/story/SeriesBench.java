@@ -136,7 +136,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         assertThat(growth.usual().keySet())
                 .allSatisfy(figure -> assertThat(growth.of(figure)).as(figure).isLessThan(MAX_GROWTH));
         assertThat(growth.of(OF_TURN)).isLessThanOrEqualTo(1);
-        assertThat(growth.tenfold().get(BETWEEN)).isLessThan(MAX_BETWEEN_MILLIS);
+        assertThat(growth.larger().get(BETWEEN)).isLessThan(MAX_BETWEEN_MILLIS);
     }
 
     private Map<String, Double> measure(int size) {

@@ -158,9 +158,10 @@ interface FrontPageCases extends TidyUpRuns {
     default void laterRunsDoNotHideAStoppedServer() {
         String stop = finish(start("because", "ovs-lab/ovs-m1"));
         try {
-            // this application has no hosts, so the history is rewritten to that of a stop
-            execute("update ACT_HI_PROCINST set PROC_DEF_KEY_ = 'open-vstorage-stop-server' where ID_ = ?", stop);
-            execute("update ACT_HI_ACTINST set ACT_ID_ = 'End_ServerIsOff' where PROC_INST_ID_ = ?", stop);
+            // this application has no hosts, so the row is rewritten to that of a stop
+            execute(
+                    "update run set runbook = 'open-vstorage-stop-server', outcome = 'End_ServerIsOff' where id = ?",
+                    stop);
             String offerToRestart = "href=\"/runs/" + stop + "/next\"";
             for (int later = 0; later < 23; later++) {
                 assertThat(get("olga", "/").body()).as("after %d runs", later).contains(offerToRestart);

@@ -6,6 +6,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.web.search.RunsByWord;
 import io.quiesce.web.search.WordRange;
 import java.net.http.HttpResponse;
@@ -243,10 +244,11 @@ interface RunSearchCases extends TidyUpRuns {
         for (int number = 1; number < 1_050; number++) {
             jdbc().sql(
                             """
-                            insert into ACT_HI_PROCINST
-                                (ID_, PROC_INST_ID_, BUSINESS_KEY_, PROC_DEF_KEY_, PROC_DEF_ID_, START_TIME_, STATE_)
-                            select :id, :id, BUSINESS_KEY_, PROC_DEF_KEY_, PROC_DEF_ID_, START_TIME_, STATE_
-                            from ACT_HI_PROCINST where ID_ = :run""")
+                            insert into run (id, is_turn, definition_id, runbook, version, place, cluster, node, kind,
+                                routine, reason, state, started_at)
+                            select :id, is_turn, definition_id, runbook, version, place, cluster, node, kind,
+                                routine, reason, state, started_at
+                            from run where id = :run""")
                     .params(Map.of("id", "crowd" + number, "run", run))
                     .update();
         }
@@ -259,7 +261,7 @@ interface RunSearchCases extends TidyUpRuns {
                     .contains("There is no page <span>22</span>.", "<a href=\"/runs?cluster=crowd\">")
                     .doesNotContain("No runs match.");
         } finally {
-            execute("delete from ACT_HI_PROCINST where ID_ like 'crowd%'");
+            execute("delete from run where id like 'crowd%'");
         }
     }
 
@@ -351,8 +353,7 @@ interface RunSearchCases extends TidyUpRuns {
 
     @Test
     default void anEmptyListLeadsNobodyToAPageThatRefusesThem() {
-        execute(
-                "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = 'hidden' where SUPER_PROCESS_INSTANCE_ID_ is null");
+        execute("delete from run");
         try {
             assertThat(get("aude", "/runs").body())
                     .contains("Nothing has been run yet.")
@@ -360,8 +361,7 @@ interface RunSearchCases extends TidyUpRuns {
             assertThat(get("olga", "/runs").body())
                     .contains("Runbooks are started on <a href=\"/\">the front page</a>");
         } finally {
-            execute(
-                    "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = null where SUPER_PROCESS_INSTANCE_ID_ = 'hidden'");
+            new RunRows(jdbc()).rebuild();
         }
     }
 
@@ -369,11 +369,11 @@ interface RunSearchCases extends TidyUpRuns {
     default void givesNoTableOfRunsThatCannotBeRead() {
         start("because");
 
-        execute("alter table ACT_HI_DETAIL rename to ACT_HI_ELSEWHERE");
+        execute("alter table run rename to run_elsewhere");
         try {
             assertThat(get("aude", "/runs.csv").statusCode()).isEqualTo(500);
         } finally {
-            execute("alter table ACT_HI_ELSEWHERE rename to ACT_HI_DETAIL");
+            execute("alter table run_elsewhere rename to run");
         }
     }
 

@@ -1,11 +1,16 @@
 package io.quiesce.app.start;
 
+import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;
 import io.quiesce.lab.LabWeb;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -37,17 +42,29 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
         if (environment.containsProperty("quiesce.inventory") || Files.exists(Path.of("inventory.yml"))) {
             return;
         }
-        Lab lab = Lab.start(
-                Path.of(environment.getProperty("quiesce.lab-directory", "data/lab")),
-                new LabOptions(environment.getProperty("quiesce.lab-pace", Double.class, 1.0)));
+        Path directory = Path.of(environment.getProperty("quiesce.lab-directory", "data/lab"));
+        LabOptions options = new LabOptions(environment.getProperty("quiesce.lab-pace", Double.class, 1.0));
+        FutureTask<Lab> starting = new FutureTask<>(() -> Lab.start(directory, options));
+        DaemonThreads.named("lab-start").newThread(starting).start();
         // listen on loopback only, because the lab's passwords are public
-        Map<String, Object> enforced = Map.of(
-                "quiesce.inventory", lab.inventory().toString(),
-                "quiesce.lab", "true",
-                "server.address", "127.0.0.1");
+        Map<String, Object> enforced = new HashMap<>(Map.of("quiesce.lab", "true", "server.address", "127.0.0.1"));
         environment.getPropertySources().addFirst(new MapPropertySource("lab", enforced));
         environment.getPropertySources().addLast(new MapPropertySource("lab patience", SHORT_TIMEOUTS));
-        context.registerBean(Lab.class, () -> lab);
+        // the lab starts while Spring scans its classes, and is there before the first bean is created
+        context.addBeanFactoryPostProcessor(beans ->
+                enforced.put("quiesce.inventory", join(starting).inventory().toString()));
+        context.registerBean(Lab.class, () -> join(starting));
         context.registerBean(LabWeb.class);
+    }
+
+    private static Lab join(Future<Lab> starting) {
+        try {
+            return starting.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
     }
 }

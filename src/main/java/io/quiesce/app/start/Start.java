@@ -3,6 +3,8 @@ package io.quiesce.app.start;
 import io.quiesce.app.cli.Cli;
 import io.quiesce.app.cli.CommandFailure;
 import io.quiesce.app.cli.Console;
+import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.runbooks.files.DiagramText;
 import java.time.ZoneId;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
@@ -29,7 +31,7 @@ public final class Start {
             System.exit(Commands.run(Console.ofProcess(), args));
         } else {
             try {
-                server(application, ServerArguments.of(args));
+                CompilerPause.during(() -> server(application, ServerArguments.of(args)));
             } catch (CommandFailure wrong) {
                 refuse(wrong);
             }
@@ -48,7 +50,10 @@ public final class Start {
                 new LabWithoutInventory(),
                 new DatabaseAddress(),
                 new MaskedLog(),
-                new RepeatedTrouble());
+                new RepeatedTrouble(),
+                context -> DaemonThreads.named("diagram-parser")
+                        .newThread(DiagramText::prepare)
+                        .start());
         spring.run(arguments.forSpring().toArray(String[]::new));
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.automation.metrics;
 
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.core.database.EngineViews;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,33 +26,28 @@ final class CountQueries {
     /** The cluster's name is the part of the business key before the first slash. */
     private static final String RUNS =
             """
-            select KEY_ as runbook, CLUSTER_ as cluster, count(*) as number
-            from (select D.KEY_,
-                    case when position('/' in E.BUSINESS_KEY_) > 0
-                        then substring(E.BUSINESS_KEY_ from 1 for position('/' in E.BUSINESS_KEY_) - 1)
-                        else coalesce(E.BUSINESS_KEY_, '') end as CLUSTER_
-                from ACT_RU_EXECUTION E
-                join ACT_RE_PROCDEF D on D.ID_ = E.PROC_DEF_ID_
-                where E.ID_ = E.ROOT_PROC_INST_ID_ and E.ID_ not in (select root_id from read_only_run)
-                    and E.ID_ not in %s) R
-            group by KEY_, CLUSTER_"""
-                    .formatted(ChildRuns.IDS);
+            select runbook, locked as cluster, count(*) as number
+            from (select runbook,
+                    case when position('/' in place) > 0 then substring(place from 1 for position('/' in place) - 1)
+                        else coalesce(place, '') end as locked
+                from run where state = 'running' and kind = 'MAINTENANCE' and parent_id is null) r
+            group by runbook, locked""";
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";
 
     /** Counts incidents, without their copies in calling processes. Adds stuck clean-ups, which have no incident. */
     private static final String STUCK =
             """
-            select (select count(*) from ACT_RU_INCIDENT where CAUSE_INCIDENT_ID_ is null or CAUSE_INCIDENT_ID_ = ID_)
-                + (select count(*) from work where state = 'STUCK' and activity_instance_id is null)""";
+            select (select count(*) from %s i)
+                + (select count(*) from work where state = 'STUCK' and activity_instance_id is null)"""
+                    .formatted(EngineViews.INCIDENTS);
 
     private static final String QUESTIONS =
             """
-            select coalesce(L.GROUP_ID_, ''), count(distinct T.ID_), min(T.CREATE_TIME_)
-            from ACT_RU_TASK T
-            left join ACT_RU_IDENTITYLINK L
-                on L.TASK_ID_ = T.ID_ and L.TYPE_ = 'candidate' and L.GROUP_ID_ is not null
-            group by coalesce(L.GROUP_ID_, '')""";
+            select coalesce(c.group_id, ''), count(distinct t.id), min(t.since)
+            from %s t left join %s c on c.task = t.id and c.group_id is not null
+            group by coalesce(c.group_id, '')"""
+                    .formatted(EngineViews.TASKS, EngineViews.CANDIDATES);
 
     /** Starts from the leases, because only a run that holds a lease can drain. */
     private static final String DRAINS =

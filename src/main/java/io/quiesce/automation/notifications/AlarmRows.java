@@ -91,7 +91,7 @@ final class AlarmRows {
                         select m.topic from matter m
                         where m.topic is not null and m.over_at is null and m.root_id <> ''
                           and not exists (select 1 from matter later where later.topic = m.topic and later.no > m.no)
-                          and not exists (select 1 from ACT_RU_EXECUTION E where E.ID_ = m.root_id)""")
+                          and not exists (select 1 from run r where r.id = m.root_id and r.ended_at is null)""")
                 .query(String.class)
                 .list();
     }

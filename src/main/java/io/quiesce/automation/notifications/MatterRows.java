@@ -1,6 +1,7 @@
 package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.message.NoticeKind;
+import io.quiesce.core.database.EngineViews;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -23,20 +24,19 @@ final class MatterRows {
 
     private static final String QUESTIONS =
             """
-            select E.ROOT_PROC_INST_ID_ as run, T.ID_ as subject, T.CREATE_TIME_ as since
-            from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
-            where not exists (select 1 from matter m where m.subject = T.ID_)
-            order by T.CREATE_TIME_""";
+            select run, id as subject, since from %s t
+            where not exists (select 1 from matter m where m.subject = t.id)
+            order by since"""
+                    .formatted(EngineViews.TASKS);
 
-    /** The engine copies an incident to each calling process. Only the original counts. A read-only run ends by itself. */
+    /** A read-only run ends by itself. */
     private static final String INCIDENTS =
             """
-            select E.ROOT_PROC_INST_ID_ as run, I.ID_ as subject, I.INCIDENT_TIMESTAMP_ as since
-            from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
-            where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)
-              and not exists (select 1 from matter m where m.subject = I.ID_)
-              and E.ROOT_PROC_INST_ID_ not in (select root_id from read_only_run)
-            order by I.INCIDENT_TIMESTAMP_""";
+            select run, id as subject, since from %s i
+            where run is not null and not exists (select 1 from matter m where m.subject = i.id)
+                and not exists (select 1 from read_only_run r where r.root_id = i.run)
+            order by since"""
+                    .formatted(EngineViews.INCIDENTS);
 
     /** Cleaning up after a deleted run is no step of a diagram, so it has no incident. */
     private static final String CLEAN_UPS =
@@ -50,9 +50,10 @@ final class MatterRows {
             """
             select * from matter m
             where m.over_at is null and m.due_at is not null
-              and not exists (select 1 from ACT_RU_TASK T where T.ID_ = m.subject)
-              and not exists (select 1 from ACT_RU_INCIDENT I where I.ID_ = m.subject)
-              and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')""";
+              and not exists (select 1 from %s t where t.id = m.subject)
+              and not exists (select 1 from %s i where i.id = m.subject)
+              and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')"""
+                    .formatted(EngineViews.TASKS, EngineViews.INCIDENTS);
 
     private final JdbcClient jdbc;
 
@@ -163,26 +164,21 @@ final class MatterRows {
 
     Optional<UnansweredTask> question(String task) {
         String sql =
-                """
-                select coalesce(NAME_, TASK_DEF_KEY_, '') as name, coalesce(ASSIGNEE_, '') as takenBy
-                from ACT_RU_TASK where ID_ = ?""";
+                "select name, coalesce(assignee, '') as takenBy from %s t where id = ?".formatted(EngineViews.TASKS);
         return jdbc.sql(sql).param(task).query(UnansweredTask.class).optional();
     }
 
     List<String> candidateGroups(String task) {
-        return candidates(task, "GROUP_ID_");
+        return candidates(task, "group_id");
     }
 
     List<String> candidatePeople(String task) {
-        return candidates(task, "USER_ID_");
+        return candidates(task, "user_id");
     }
 
     private List<String> candidates(String task, String column) {
-        String sql =
-                """
-                select distinct %1$s from ACT_RU_IDENTITYLINK
-                where TASK_ID_ = ? and TYPE_ = 'candidate' and %1$s is not null order by %1$s"""
-                        .formatted(column);
+        String sql = "select distinct %1$s from %2$s c where task = ? and %1$s is not null order by %1$s"
+                .formatted(column, EngineViews.CANDIDATES);
         return jdbc.sql(sql).param(task).query(String.class).list();
     }
 
@@ -197,10 +193,10 @@ final class MatterRows {
     Optional<StuckCause> stuckCause(String subject) {
         String sql =
                 """
-                select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')
-                from ACT_RU_INCIDENT I where I.ID_ = :subject
+                select definition_id, element, message from %s i where i.id = :subject
                 union all
-                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject""";
+                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject"""
+                        .formatted(EngineViews.INCIDENTS);
         return jdbc
                 .sql(sql)
                 .param("subject", subject)

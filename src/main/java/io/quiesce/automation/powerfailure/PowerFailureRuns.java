@@ -1,6 +1,7 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.notifications.AutomaticAnswers;
+import io.quiesce.core.database.EngineViews;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -23,15 +24,14 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     private static final String OPEN_QUESTIONS =
             """
-            select r.*, E.ROOT_PROC_INST_ID_ as asker, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
-            from ACT_RU_TASK T
-            join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
-            left join child_run c on c.child_id = E.ROOT_PROC_INST_ID_
-            join power_failure_run r on r.root_id = coalesce(c.parent_id, E.ROOT_PROC_INST_ID_)
+            select r.*, t.run as asker, t.id as task, t.name
+            from %s t
+            left join child_run c on c.child_id = t.run
+            join power_failure_run r on r.root_id = coalesce(c.parent_id, t.run)
             where r.reported_at > ? and %s
-            order by T.CREATE_TIME_, T.ID_""";
+            order by t.since, t.id""";
 
-    private static final String IS_HANDLED = "exists (select 1 from power_failure_question q where q.task_id = T.ID_)";
+    private static final String IS_HANDLED = "exists (select 1 from power_failure_question q where q.task_id = t.id)";
 
     private static final String OF_RUN_OR_PARENT =
             "root_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
@@ -160,11 +160,10 @@ final class PowerFailureRuns implements AutomaticAnswers {
     List<OpenTask> tasksOf(String run) {
         String sql =
                 """
-                select T.ID_, T.TASK_DEF_KEY_, E.ROOT_PROC_INST_ID_, T.ASSIGNEE_ is not null, %s
-                from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
-                where E.ROOT_PROC_INST_ID_ = ? or E.ROOT_PROC_INST_ID_ in (select child_id from child_run where parent_id = ?)
-                order by T.CREATE_TIME_, T.ID_""";
-        return jdbc.sql(sql.formatted(IS_HANDLED))
+                select t.id, t.element, t.run, t.assignee is not null, %s from %s t
+                where t.run = ? or t.run in (select child_id from child_run where parent_id = ?)
+                order by t.since, t.id""";
+        return jdbc.sql(sql.formatted(IS_HANDLED, EngineViews.TASKS))
                 .params(run, run)
                 .query((row, index) -> new OpenTask(
                         row.getString(1),
@@ -228,14 +227,14 @@ final class PowerFailureRuns implements AutomaticAnswers {
      */
     List<PowerFailureQuestion> unansweredPlans(Instant reportedSince, int maxReplacements) {
         String condition = IS_HANDLED
-                + " and T.TASK_DEF_KEY_ = ? and T.ASSIGNEE_ is null and c.child_id is null"
+                + " and t.element = ? and t.assignee is null and c.child_id is null"
                 + " and r.begun_by_it and r.back_at is null and r.replaced_runs < ?";
         return openQuestions(
                 condition, reportedSince.atOffset(ZoneOffset.UTC), AnswerInAdvance.APPROVE_PLAN, maxReplacements);
     }
 
     private List<PowerFailureQuestion> openQuestions(String condition, Object... values) {
-        return jdbc.sql(OPEN_QUESTIONS.formatted(condition))
+        return jdbc.sql(OPEN_QUESTIONS.formatted(EngineViews.TASKS, condition))
                 .params(values)
                 .query((row, index) ->
                         question(row, row.getString("asker"), row.getString("task"), row.getString("name")))

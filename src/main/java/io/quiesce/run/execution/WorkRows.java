@@ -1,6 +1,7 @@
 package io.quiesce.run.execution;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.run.execution.engines.EngineRows;
 import io.quiesce.run.execution.engines.Presence;
 import java.sql.ResultSet;
@@ -182,9 +183,9 @@ final class WorkRows {
     Set<String> goingOn(Set<String> runIds) {
         String sql =
                 """
-                select ROOT_PROC_INST_ID_ from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ in (:roots)
+                select run from %s r where run in (:roots)
                 union select root_id from work where root_id in (:roots) and state in %s"""
-                        .formatted(OPEN);
+                        .formatted(EngineViews.ACTIVE_RUNS, OPEN);
         return jdbc.sql(sql).param("roots", runIds).query(String.class).set();
     }
 

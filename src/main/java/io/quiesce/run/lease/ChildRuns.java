@@ -21,9 +21,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ChildRuns {
 
-    /** A subquery for the ids of all children. Lists and counts leave them out, because a series is one run. */
-    public static final String IDS = "(select child_id from child_run where child_id is not null)";
-
     /** A lock in the state {@code unknown} waits for an administrator: the clean-up is over. */
     private static final String SELECT =
             """
@@ -32,12 +29,6 @@ public final class ChildRuns {
             left join lease l on l.root_id = c.child_id
             left join read_only_run r on r.root_id = c.child_id
             where c.child_id is not null and\s""";
-
-    /** Like {@link #IDS}, without the children of a site: each of those is a run in the history of its own cluster. */
-    public static final String IDS_OF_NODES =
-            """
-            (select child_id from child_run k where child_id is not null
-                and not exists (select 1 from series s where s.root_id = k.parent_id and s.cluster <> k.cluster))""";
 
     private final JdbcClient jdbc;
     private final Clock clock;

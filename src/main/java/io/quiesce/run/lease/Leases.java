@@ -1,6 +1,7 @@
 package io.quiesce.run.lease;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.record.transcript.Transcript;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -261,8 +262,7 @@ public final class Leases {
 
     /** Whether the engine still has the run. A lease can outlive its run. */
     public boolean runExists(String runId) {
-        // the engine's own query would hide the runs that the caller may not see
-        String sql = "select count(*) from ACT_RU_EXECUTION where ID_ = ?";
+        String sql = "select count(*) from %s r where run = ?".formatted(EngineViews.ACTIVE_RUNS);
         return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
     }
 

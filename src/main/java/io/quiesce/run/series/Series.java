@@ -92,4 +92,9 @@ public record Series(
     static String planKey(String planning, String name) {
         return "plan/%s/%s".formatted(planning, name);
     }
+
+    /** Returns the planning that a {@link #planKey} belongs to. */
+    public static String planningOf(String planKey) {
+        return planKey.split("/", -1)[1];
+    }
 }

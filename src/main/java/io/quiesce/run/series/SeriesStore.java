@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -44,11 +45,29 @@ public final class SeriesStore implements NeededRuns {
 
     /** Returns empty if the run is no series, or has not listed its turns yet. Sends at most three queries. */
     public Optional<Series> of(String runId) {
+        return withoutTurns(runId).map(this::withAllTurns);
+    }
+
+    private Optional<Series> withoutTurns(String runId) {
         return jdbc.sql("select * from series where root_id = ?")
                 .param(runId)
                 .query((row, index) -> read(row))
-                .optional()
-                .map(this::withTurns);
+                .optional();
+    }
+
+    /** Returns the series with only its first waiting turns that are not {@link #markPlanned marked as planned}. */
+    public Optional<Series> withTurnsToPlan(String runId, int atMost) {
+        String sql =
+                """
+            select * from series_turn where root_id = ? and is_planned = false and state = 'WAITING'
+            order by root_id, is_planned, place fetch first %d rows only""";
+        return withoutTurns(runId)
+                .map(series -> withTurns(series, sql.formatted(atMost), key -> children.of(runId, key)
+                        .orElse(null)));
+    }
+
+    public void markPlanned(String runId, String turn) {
+        update("update series_turn set is_planned = true where root_id = ? and name = ?", runId, turn);
     }
 
     /** Returns the latest other series that began to run this runbook on the cluster. */
@@ -203,10 +222,14 @@ public final class SeriesStore implements NeededRuns {
                 row.getBoolean("paused_after_first"));
     }
 
-    private Series withTurns(Series series) {
+    private Series withAllTurns(Series series) {
         Map<String, ChildRun> runs = new HashMap<>();
         children.ofParent(series.runId()).forEach(child -> runs.put(child.turn(), child));
-        List<TurnProgress> turns = jdbc.sql("select * from series_turn where root_id = ? order by place")
+        return withTurns(series, "select * from series_turn where root_id = ? order by place", runs::get);
+    }
+
+    private Series withTurns(Series series, String sql, Function<String, @Nullable ChildRun> runs) {
+        List<TurnProgress> turns = jdbc.sql(sql)
                 .param(series.runId())
                 .query((row, index) -> readTurn(row, series.planning(), runs))
                 .list();
@@ -223,11 +246,11 @@ public final class SeriesStore implements NeededRuns {
                 series.hasPausedAfterFirst());
     }
 
-    private static TurnProgress readTurn(ResultSet row, String planning, Map<String, ChildRun> runs)
+    private static TurnProgress readTurn(ResultSet row, String planning, Function<String, @Nullable ChildRun> runs)
             throws SQLException {
         Turn turn = Json.read(SUBJECT, row.getString("body"), Turn.class);
         int attempt = row.getInt("attempt");
-        ChildRun child = runs.get(TurnProgress.childKey(turn.name(), attempt));
+        ChildRun child = runs.apply(TurnProgress.childKey(turn.name(), attempt));
         String refusal = row.getString("refusal");
         TurnState stored = TurnState.valueOf(row.getString("state"));
         OffsetDateTime skipped = row.getObject("skipped_at", OffsetDateTime.class);
@@ -235,7 +258,7 @@ public final class SeriesStore implements NeededRuns {
                 turn,
                 stored == TurnState.RUNNING ? stateOf(child, refusal) : stored,
                 attempt,
-                runs.get(Series.planKey(planning, turn.name())),
+                runs.apply(Series.planKey(planning, turn.name())),
                 child,
                 refusal,
                 skipped == null ? null : new TurnProgress.Skip(row.getString("skipped_by"), skipped.toInstant()));

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -71,5 +73,29 @@ public final class DeletedHistory {
                 row.getString("started_by"),
                 row.getString("deleted_by"),
                 row.getObject("deleted_at", OffsetDateTime.class).toInstant());
+    }
+
+    /** Returns a sentence for each phase of a run whose history was deleted. */
+    public List<String> phasesOf(String runId) {
+        Map<String, String> sentences =
+                of(runId).stream().collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
+        // earlier releases did not record a deletion
+        return jdbc.sql(
+                        """
+                        select a.CALL_PROC_INST_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_ACTINST a
+                        where a.ROOT_PROC_INST_ID_ = ? and a.CALL_PROC_INST_ID_ is not null
+                        and not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = a.CALL_PROC_INST_ID_)
+                        order by a.START_TIME_""")
+                .param(runId)
+                .query((row, index) -> sentences.getOrDefault(
+                        row.getString(1), "The history of the phase '%s' was deleted.".formatted(row.getString(2))))
+                .list();
+    }
+
+    /** The engine does not delete its log of user operations with the history of a run. */
+    public void removeOperationLog(String runId) {
+        jdbc.sql("delete from ACT_HI_OP_LOG where ROOT_PROC_INST_ID_ = ?")
+                .param(runId)
+                .update();
     }
 }

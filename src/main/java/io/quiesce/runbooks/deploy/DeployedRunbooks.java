@@ -1,10 +1,12 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.core.database.EngineViews;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the digests of the runbooks last deployed from folders. Thread-safe; uses the caller's transaction. */
+/** Stores the digests of the runbooks last deployed from folders, and finds the versions in force. Thread-safe; uses the caller's transaction. */
 @Component
 final class DeployedRunbooks {
 
@@ -41,6 +43,27 @@ final class DeployedRunbooks {
         if (known == 0) {
             keepFirst(door, runbook, digests);
         }
+    }
+
+    /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
+    Optional<String> deploymentOfLatestVersion(String process) {
+        return jdbc.sql(
+                        "select deployment from %s d where process = ? and tenant is null order by version desc fetch first 1 rows only"
+                                .formatted(EngineViews.DEFINITIONS))
+                .param(process)
+                .query(String.class)
+                .optional();
+    }
+
+    /** Returns the ids of the processes whose latest version people can start. */
+    List<String> startableIds() {
+        String sql =
+                """
+            select process from %1$s d where is_startable and tenant is null
+            and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
+        return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS))
+                .query((row, index) -> row.getString(1))
+                .list();
     }
 
     void forget(Door door, String runbook) {

@@ -83,8 +83,11 @@ public final class DeploymentCheck implements Deployer {
     }
 
     private List<Violation> violations(DeploymentEntity deployment, Map<String, FileText> files) {
-        List<Violation> violations =
-                new ArrayList<>(rules.violations(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+        Submission submission = new Submission(files, Optional.ofNullable(deployment.getTenantId()));
+        if (ProvenRunbooks.includes(files)) {
+            return rules.violationsOnThisServer(submission);
+        }
+        List<Violation> violations = new ArrayList<>(rules.violations(submission));
         List<Violation> beyondLimits = violations.stream()
                 .filter(violation -> BEYOND_LIMITS.contains(violation.rule()))
                 .toList();

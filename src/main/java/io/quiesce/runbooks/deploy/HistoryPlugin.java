@@ -2,6 +2,7 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditLog;
+import io.quiesce.run.row.RunRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.camunda.bpm.engine.impl.cmd.HistoryCleanupCmd;
 import org.camunda.bpm.engine.impl.cmd.batch.DeleteHistoricProcessInstancesBatchCmd;
 import org.camunda.bpm.engine.impl.cmd.batch.removaltime.SetRemovalTimeToHistoricProcessInstancesCmd;
 import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.history.event.HistoricProcessInstanceEventEntity;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.history.handler.HistoryEventHandler;
 import org.camunda.bpm.engine.impl.interceptor.Command;
@@ -33,7 +35,8 @@ import org.springframework.stereotype.Component;
 /**
  * Keeps the engine's history in step with our evidence, because the record of a run is read from both. Nobody deletes
  * history directly, and the engine's own clean-up is off. History that goes with a deployment or a definition is
- * recorded in {@link DeletedHistory}. Deployments and the operations of people also go into the audit log.
+ * recorded in {@link DeletedHistory}. Deployments and the operations of people also go into the audit log,
+ * and each change of a run into {@link RunRows}.
  */
 @Component
 final class HistoryPlugin extends AbstractProcessEnginePlugin {
@@ -50,10 +53,13 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
 
     private final ObjectProvider<DeletedHistory> deleted;
     private final ObjectProvider<AuditLog> audit;
+    private final ObjectProvider<RunRows> runs;
 
-    HistoryPlugin(ObjectProvider<DeletedHistory> deleted, ObjectProvider<AuditLog> audit) {
+    HistoryPlugin(
+            ObjectProvider<DeletedHistory> deleted, ObjectProvider<AuditLog> audit, ObjectProvider<RunRows> runs) {
         this.deleted = deleted;
         this.audit = audit;
+        this.runs = runs;
     }
 
     @Override
@@ -110,11 +116,13 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         @Override
         public void handleEvent(HistoryEvent event) {
             history.handleEvent(event);
+            noteRun(event);
         }
 
         @Override
         public void handleEvents(List<HistoryEvent> events) {
             history.handleEvents(events);
+            events.forEach(this::noteRun);
             List<UserOperationLogEntry> operation = events.stream()
                     .filter(UserOperationLogEntry.class::isInstance)
                     .map(UserOperationLogEntry.class::cast)
@@ -122,6 +130,14 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
             if (!operation.isEmpty()) {
                 EngineOperations.of(operation, this::deploymentName)
                         .ifPresent(event -> audit.getObject().record(event));
+            }
+        }
+
+        /** The engine fires an event for each start, lock, migration and end, even if listeners are skipped. */
+        private void noteRun(HistoryEvent event) {
+            if (event instanceof HistoricProcessInstanceEventEntity instance
+                    && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
+                runs.getObject().changed(instance.getProcessInstanceId());
             }
         }
 
@@ -147,6 +163,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     String person =
                             Objects.requireNonNullElse(getCommandContext().getAuthenticatedUserId(), "");
                     instanceIds.forEach(id -> deleted.getObject().record(id, person));
+                    instanceIds.forEach(runs.getObject()::changed);
                     super.deleteHistoricProcessInstanceByIds(instanceIds);
                 }
             };

@@ -2,8 +2,8 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.StacksWithoutRunbook;
+import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.folder.FolderRefusal;
-import io.quiesce.runbooks.folder.ParsedProcesses;
 import io.quiesce.runbooks.folder.ProcessFiles;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFiles;
@@ -53,8 +53,8 @@ public final class RunbookDeployer implements SmartLifecycle {
 
     @Override
     public void start() {
-        deployAll();
-        inventory.onChange(() -> deploy(watched::deployAgain));
+        parsingOnce(this::deployAll);
+        inventory.onChange(() -> parsingOnce(() -> deploy(watched::deployAgain)));
         started = true;
     }
 
@@ -86,13 +86,12 @@ public final class RunbookDeployer implements SmartLifecycle {
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
         RunbookFiles scripts = shipped.readScripts();
-        ParsedProcesses parsed = new ParsedProcesses();
-        ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder(), parsed);
+        ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
         List<FolderRefusal> refused = new ArrayList<>(diagrams.faults());
         refused.addAll(forms.faults());
         refused.addAll(scripts.faults());
         refused.addAll(processes.faults());
-        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts(), parsed);
+        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts());
         if (all.isEmpty() && refused.isEmpty()) {
             throw new IllegalStateException(
                     "there is no runbook in " + shipped.folder().toAbsolutePath());
@@ -137,5 +136,12 @@ public final class RunbookDeployer implements SmartLifecycle {
         } else if (outcome instanceof DeploymentOutcome.RetryLater later) {
             throw later.why();
         }
+    }
+
+    private static void parsingOnce(Runnable task) {
+        DiagramText.parsingOnce(() -> {
+            task.run();
+            return true;
+        });
     }
 }

@@ -21,7 +21,6 @@ import org.camunda.bpm.engine.ProcessEnginePersistenceException;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Deployment;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
-import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.camunda.bpm.engine.repository.ProcessDefinitionQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,17 +42,17 @@ final class RunbookDeployments {
 
     private final RepositoryService repository;
     private final StartForms startForms;
-    private final DeployedRunbooks storedDigests;
+    private final DeployedRunbooks deployed;
     private final TransactionTemplate transaction;
 
     RunbookDeployments(
             RepositoryService repository,
             StartForms startForms,
-            DeployedRunbooks storedDigests,
+            DeployedRunbooks deployed,
             PlatformTransactionManager transactions) {
         this.repository = repository;
         this.startForms = startForms;
-        this.storedDigests = storedDigests;
+        this.deployed = deployed;
         this.transaction = new TransactionTemplate(transactions);
     }
 
@@ -75,22 +74,14 @@ final class RunbookDeployments {
             if (activeOrigin(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
                 return deployIfDue(Door.SHIPPED, runbook, runbook.resources());
             }
-            storedDigests.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
+            deployed.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
             return false;
         });
     }
 
     /** Returns the ids of the runbooks that people can start. */
     List<String> startableIds() {
-        return repository
-                .createProcessDefinitionQuery()
-                .withoutTenantId()
-                .latestVersion()
-                .startableInTasklist()
-                .list()
-                .stream()
-                .map(ProcessDefinition::getKey)
-                .toList();
+        return deployed.startableIds();
     }
 
     /** @param deploying tells whether it has deployed anything */
@@ -140,19 +131,19 @@ final class RunbookDeployments {
     private boolean deployIfDue(Door door, Runbook runbook, Map<String, String> files) {
         Map<String, String> content = filled(runbook);
         Digests now = digests(files, content);
-        Optional<Digests> before = storedDigests.locked(door, runbook.id());
+        Optional<Digests> before = deployed.locked(door, runbook.id());
         DeploymentNeed need = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
         if (need == DeploymentNeed.LEAVE) {
             return false;
         }
         if (before.isEmpty()) {
-            storedDigests.keepFirst(door, runbook.id(), now);
+            deployed.keepFirst(door, runbook.id(), now);
         } else {
-            storedDigests.keep(door, runbook.id(), now);
+            deployed.keep(door, runbook.id(), now);
         }
         if (door == Door.SHIPPED) {
             // if the same files return to the watched folder, they must take effect again
-            storedDigests.forget(Door.WATCHED, runbook.id());
+            deployed.forget(Door.WATCHED, runbook.id());
         }
         createDeployment(door, runbook, content, need);
         return true;
@@ -191,11 +182,8 @@ final class RunbookDeployments {
 
     /** The deployment of the version that people would start. */
     private Optional<Deployment> activeDeployment(String runbook) {
-        ProcessDefinition latest = latestVersion(runbook).singleResult();
-        return Optional.ofNullable(latest).map(definition -> repository
-                .createDeploymentQuery()
-                .deploymentId(definition.getDeploymentId())
-                .singleResult());
+        return deployed.deploymentOfLatestVersion(runbook)
+                .map(id -> repository.createDeploymentQuery().deploymentId(id).singleResult());
     }
 
     /**
@@ -204,9 +192,9 @@ final class RunbookDeployments {
      */
     private Map<String, Deployment> foreignVersions(Door door, Runbook runbook) {
         Map<String, Deployment> others = new TreeMap<>();
+        List<String> startable = startableIds();
         for (String called : runbook.processes()) {
-            if (!called.equals(runbook.id())
-                    && latestVersion(called).startableInTasklist().count() > 0) {
+            if (!called.equals(runbook.id()) && startable.contains(called)) {
                 activeDeployment(called)
                         .filter(deployment -> !door.source().equals(deployment.getSource()))
                         .filter(deployment -> !holds(deployment, runbook.id()))
@@ -214,15 +202,6 @@ final class RunbookDeployments {
             }
         }
         return others;
-    }
-
-    /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
-    private ProcessDefinitionQuery latestVersion(String process) {
-        return repository
-                .createProcessDefinitionQuery()
-                .processDefinitionKey(process)
-                .withoutTenantId()
-                .latestVersion();
     }
 
     private boolean holds(Deployment deployment, String process) {

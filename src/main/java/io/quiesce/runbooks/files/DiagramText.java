@@ -2,9 +2,15 @@ package io.quiesce.runbooks.files;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.jspecify.annotations.Nullable;
 
 /** The text of a diagram. Markup that is never closed matches to the end of the text, so each search is linear. Pure. */
 public final class DiagramText {
@@ -36,6 +42,9 @@ public final class DiagramText {
 
     /** A parser reads one file at a time. */
     private static final ThreadLocal<DiagramParser> PARSER = ThreadLocal.withInitial(DiagramParser::new);
+
+    /** A model is not thread-safe even for readers, and is large. So only one thread keeps it, for one task. */
+    private static final ThreadLocal<@Nullable Map<String, BpmnModelInstance>> PARSED = new ThreadLocal<>();
 
     private DiagramText() {}
 
@@ -79,7 +88,41 @@ public final class DiagramText {
 
     /** Parses a diagram. Throws {@link org.camunda.bpm.model.xml.ModelException} if the text is not BPMN. */
     public static BpmnModelInstance read(String text) {
+        Map<String, BpmnModelInstance> parsed = PARSED.get();
+        return parsed == null ? parse(text) : parsed.computeIfAbsent(text, DiagramText::parse);
+    }
+
+    /** Returns the diagram's process; empty if it cannot be read. Skips pools that are marked as not executable. */
+    public static Optional<Process> process(String text) {
+        try {
+            return read(text).getModelElementsByType(Process.class).stream()
+                    .filter(process -> !"false".equals(process.getAttributeValue("isExecutable")))
+                    .findFirst();
+        } catch (RuntimeException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Runs a task in which each text is parsed once, however often it is read. The task must not change a model. */
+    public static <T> T parsingOnce(Supplier<T> task) {
+        if (PARSED.get() != null) {
+            return task.get();
+        }
+        PARSED.set(new HashMap<>());
+        try {
+            return task.get();
+        } finally {
+            PARSED.remove();
+        }
+    }
+
+    private static BpmnModelInstance parse(String text) {
         return PARSER.get()
                 .parseModelFromStream(new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Compiles the schema and loads the model's classes, which takes about a second. Any thread may do so early. */
+    public static void prepare() {
+        parse("<definitions xmlns='%s' targetNamespace='any'/>".formatted(NAMESPACE));
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.folder;
 
+import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.camunda.bpm.model.bpmn.instance.Process;
 
 /**
  * The runbooks in the watched folder, completed with the shipped files that they need. A file in the folder replaces a
@@ -29,7 +31,8 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
     /** Finds the runbooks in a folder, given the shipped diagrams, forms and scripts by file name. */
     static FolderRunbooks of(
             FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
-        return new FolderMerge(folder, new FolderScripts(folder, scripts)).runbooks(diagrams, forms);
+        return DiagramText.parsingOnce(
+                () -> new FolderMerge(folder, new FolderScripts(folder, scripts)).runbooks(diagrams, forms));
     }
 
     /** Merges the folder's files with the shipped files. */
@@ -41,7 +44,6 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
 
         private final Path folder;
         private final FolderScripts scripts;
-        private final ParsedProcesses parsed = new ParsedProcesses();
         private final Set<String> names = new TreeSet<>();
         private final Set<String> ids = new HashSet<>();
         private final Map<String, String> usable = new TreeMap<>();
@@ -75,7 +77,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         private void leaveOutCopies() {
             Map<String, String> diagrams = new TreeMap<>(usable);
             diagrams.keySet().removeIf(name -> !isDiagram(name));
-            ProcessFiles files = ProcessFiles.among(diagrams, folder, parsed);
+            ProcessFiles files = ProcessFiles.among(diagrams, folder);
             ids.addAll(files.processes());
             usable.keySet()
                     .removeIf(name -> isDiagram(name) && !files.diagrams().containsKey(name));
@@ -91,7 +93,8 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             Map<String, String> diagrams = new TreeMap<>(shippedDiagrams);
             Map<String, String> forms = new TreeMap<>(shippedForms);
             diagrams.keySet().removeAll(names);
-            diagrams.values().removeIf(xml -> parsed.idIn(xml).stream().anyMatch(ids::contains));
+            diagrams.values().removeIf(xml -> DiagramText.process(xml).map(Process::getId).stream()
+                    .anyMatch(ids::contains));
             Set<String> formsHere = usable.entrySet().stream()
                     .filter(file -> !isDiagram(file.getKey()))
                     .map(file -> Runbook.formIn(file.getKey(), file.getValue()))
@@ -99,7 +102,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             forms.keySet().removeAll(names);
             forms.entrySet().removeIf(form -> formsHere.contains(Runbook.formIn(form.getKey(), form.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
-            List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all(), parsed).stream()
+            List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all()).stream()
                     // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
                     .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))

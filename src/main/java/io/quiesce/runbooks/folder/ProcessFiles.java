@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.folder;
 
+import io.quiesce.runbooks.files.DiagramText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.camunda.bpm.model.bpmn.instance.Process;
 
 /**
  * The diagrams of a folder, one file for each process. An editor may copy a diagram and forget to change its process
@@ -25,10 +27,11 @@ public record ProcessFiles(Map<String, String> diagrams, Set<String> processes, 
     }
 
     /** @param diagrams the XML of each diagram, by file name */
-    public static ProcessFiles among(Map<String, String> diagrams, Path folder, ParsedProcesses parsed) {
+    public static ProcessFiles among(Map<String, String> diagrams, Path folder) {
         Map<String, Set<String>> filesOf = new TreeMap<>();
         diagrams.forEach(
-                (file, text) -> parsed.idIn(text).ifPresent(id -> filesOf.computeIfAbsent(id, any -> new TreeSet<>())
+                (file, text) -> DiagramText.process(text).map(Process::getId).ifPresent(id -> filesOf.computeIfAbsent(
+                                id, any -> new TreeSet<>())
                         .add(file)));
         Map<String, String> deployable = new TreeMap<>(diagrams);
         List<FolderRefusal> faults = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;
@@ -47,19 +48,11 @@ public record Runbook(
      */
     public static List<Runbook> among(
             Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
-        return among(diagrams, forms, scripts, new ParsedProcesses());
-    }
-
-    public static List<Runbook> among(
-            Map<String, String> diagrams,
-            Map<String, String> forms,
-            Map<String, String> scripts,
-            ParsedProcesses parsed) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
         diagrams.forEach((file, xml) -> {
             // a process without an id is a fault, which the check names
-            Optional<Process> process = parsed.in(xml).filter(found -> found.getId() != null);
+            Optional<Process> process = DiagramText.process(xml).filter(found -> found.getId() != null);
             if (process.isPresent()) {
                 byProcess.put(process.get().getId(), new ParsedDiagram(file, xml, process.get()));
             } else {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The diagrams, the forms or the scripts that come with Quiesce. A folder beside the application overrides the files in the jar, so
@@ -26,6 +27,10 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  * @param faults the unreadable files; they do not block the deployment of the others
  */
 public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
+
+    /** Each deployment asks for them, and a search of the class path is slow. */
+    private static final SingletonSupplier<Map<String, String>> SCRIPTS_IN_JAR =
+            SingletonSupplier.of(RunbookFiles::readScriptsInJar);
 
     public RunbookFiles {
         texts = Map.copyOf(texts);
@@ -52,6 +57,10 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
 
     /** Reads the scripts in the jar, by the names that commands use. */
     public static Map<String, String> scriptsInJar() {
+        return new TreeMap<>(SCRIPTS_IN_JAR.obtain());
+    }
+
+    private static Map<String, String> readScriptsInJar() {
         Map<String, String> texts = new TreeMap<>();
         String folder = "/" + ScriptFiles.PLACE + ScriptNames.FOLDER;
         try {

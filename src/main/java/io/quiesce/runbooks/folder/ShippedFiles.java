@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Reads the diagrams, forms and scripts that come with Quiesce, or the folders that replace them. Caches nothing. */
+/** Reads the diagrams, forms and scripts that come with Quiesce, or the folders that replace them. The folders are read at each call. */
 @Component
 public final class ShippedFiles {
 

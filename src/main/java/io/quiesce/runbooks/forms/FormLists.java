@@ -27,7 +27,7 @@ public final class FormLists {
             return form;
         }
         JsonNode filled = original.get().deepCopy();
-        fill(filled, clusters);
+        new Form(filled).components().forEach(component -> fill(component, clusters));
         return filled.equals(original.get()) ? form : Json.write(filled);
     }
 
@@ -39,7 +39,6 @@ public final class FormLists {
                 default -> {}
             }
         }
-        node.forEach(child -> fill(child, clusters));
     }
 
     private static void offerClusters(ObjectNode field, List<Cluster> clusters) {

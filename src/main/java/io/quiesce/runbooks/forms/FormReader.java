@@ -1,7 +1,6 @@
 package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.core.basics.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,14 +28,14 @@ public final class FormReader {
 
     private final FeelEngine engine = new ScalaFeelEngineFactory().createInstance();
 
-    /** Reads a form's JSON and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
-    public AskedForm read(String form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine, values), true).of(Json.readTree("a deployed form", form));
+    /** Reads a form and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
+    public AskedForm read(Form form, Map<String, @Nullable Object> values) {
+        return new FormPass(new Feel(engine, values), true).of(form);
     }
 
     /** Reads a start form, in which {@code decision} and {@code comment} are fields like any other. */
-    public AskedForm readStart(String form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine, values), false).of(Json.readTree("a deployed form", form));
+    public AskedForm readStart(Form form, Map<String, @Nullable Object> values) {
+        return new FormPass(new Feel(engine, values), false).of(form);
     }
 
     /** One form while it is read. */
@@ -56,9 +55,12 @@ public final class FormReader {
             this.feel = feel;
         }
 
-        AskedForm of(JsonNode form) {
-            List<JsonNode> components = new ArrayList<>();
-            collect(form, components);
+        AskedForm of(Form form) {
+            List<JsonNode> components = form.parts()
+                    .filter(part ->
+                            !part.json().has("components") && part.withGroups().noneMatch(this::isHidden))
+                    .map(Form.Part::json)
+                    .toList();
             components.stream()
                     .filter(component ->
                             isQuestion && component.path("key").asText().equals(DECISION))
@@ -69,18 +71,9 @@ public final class FormReader {
                     title, parts, options.stream().map(this::choice).toList(), comment, fields);
         }
 
-        /** Flattens groups. Skips hidden components, and those marked as applying only to Tasklist. */
-        private void collect(JsonNode component, List<JsonNode> components) {
-            String hide = component.path("conditional").path("hide").asText();
-            if ((hide.startsWith("=") && feel.isTrue(hide.substring(1)))
-                    || component.path("properties").path("quiesce").asText().equals("tasklist")) {
-                return;
-            }
-            if (component.path("components").isArray()) {
-                component.path("components").forEach(inner -> collect(inner, components));
-            } else {
-                components.add(component);
-            }
+        private boolean isHidden(JsonNode component) {
+            String hide = component.at("/conditional/hide").asText();
+            return (hide.startsWith("=") && feel.isTrue(hide.substring(1))) || Form.isOnlyForTasklist(component);
         }
 
         private void add(JsonNode component) {

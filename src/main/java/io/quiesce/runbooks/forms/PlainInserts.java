@@ -29,15 +29,14 @@ public final class PlainInserts {
     public static String in(String form) {
         Optional<JsonNode> tree =
                 Json.parse(form).filter(json -> json.path("components").isArray());
-        tree.ifPresent(PlainInserts::escapeTexts);
+        tree.ifPresent(json -> new Form(json).components().forEach(PlainInserts::escapeText));
         return tree.map(Json::write).orElse(form);
     }
 
-    private static void escapeTexts(JsonNode component) {
+    private static void escapeText(JsonNode component) {
         if (component instanceof ObjectNode text && text.path("type").asText().equals(TEXT)) {
             text.put(TEXT, plain(text.path(TEXT).asText()));
         }
-        component.path("components").forEach(PlainInserts::escapeTexts);
     }
 
     static String plain(String text) {

@@ -4,14 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.quiesce.core.basics.Json;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.delegate.Expression;
@@ -20,7 +18,7 @@ import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** The JSON of a task's form, as it was deployed with the task's diagram. */
-public record TaskForm(String text) {
+public record TaskForm(String text, Form form) {
 
     private static final String PATH = "\\s*([A-Za-z_]\\w*(?:\\.[A-Za-z_]\\w*)*)\\s*";
     private static final Pattern ONLY_PATH = Pattern.compile("=" + PATH);
@@ -31,6 +29,10 @@ public record TaskForm(String text) {
 
     /** Matches from the first block of a text, such as {@code {{#if …}}}, to the end of the last one. */
     private static final Pattern BLOCKS = Pattern.compile("\\{\\{\\s*#.*\\{\\{\\s*/", Pattern.DOTALL);
+
+    TaskForm(String text) {
+        this(text, Form.ofDeployed(text));
+    }
 
     /** Empty if the task has no form of its own. */
     public static Optional<TaskForm> of(TaskEntity task) {
@@ -53,28 +55,17 @@ public record TaskForm(String text) {
 
     /** The variables that the form sends when a person submits it. */
     public Set<String> fields() {
-        Set<String> fields = new TreeSet<>();
-        for (JsonNode component : components(any -> true)) {
-            // a field with a path, such as ticket.number, sends the variable ticket
-            fields.add(variableOf(component.path("key").asText()));
-            fields.add(variableOf(component.path("path").asText()));
-        }
-        fields.remove("");
-        return fields;
+        return form.submittedVariables();
     }
 
     /** Returns the name that the form gives a value of the decision; empty if its options are calculated. */
     public Optional<String> labelOfChoice(String choice) {
-        return components(any -> true).stream()
+        return form.components()
                 .filter(component -> component.path("key").asText().equals("decision"))
                 .flatMap(decision -> decision.path("values").valueStream())
                 .filter(option -> option.path("value").asText().equals(choice))
                 .map(option -> FormChoice.nameIn(option.path("label").asText()))
                 .findFirst();
-    }
-
-    public static String variableOf(String path) {
-        return path.split("\\.", 2)[0];
     }
 
     /**
@@ -83,7 +74,7 @@ public record TaskForm(String text) {
      */
     public ArrayNode tables() {
         ArrayNode tables = Json.array();
-        for (JsonNode component : components(any -> true)) {
+        for (JsonNode component : form.components().toList()) {
             rowsPath(component)
                     .ifPresent(rows -> tables.addObject().put("rows", rows).set("columns", component.get("columns")));
         }
@@ -93,7 +84,7 @@ public record TaskForm(String text) {
     /** Returns the paths, such as {@code ticket.number}, that the form's texts always print unchanged. */
     public Set<String> printedPaths() {
         Set<String> paths = new TreeSet<>();
-        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+        for (JsonNode component : alwaysVisible()) {
             for (String property : List.of("text", "content", "label", "description")) {
                 String template =
                         BLOCKS.matcher(component.path(property).asText()).replaceAll("");
@@ -112,16 +103,20 @@ public record TaskForm(String text) {
     /** Returns the column keys of the tables that are always visible, by the path of their rows. */
     public Map<String, Set<String>> printedColumns() {
         Map<String, Set<String>> columns = new TreeMap<>();
-        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+        for (JsonNode component : alwaysVisible()) {
             rowsPath(component).ifPresent(rows -> columns.computeIfAbsent(rows, any -> new TreeSet<>())
                     .addAll(component.path("columns").findValuesAsText("key")));
         }
         return columns;
     }
 
-    private static boolean isAlwaysVisible(JsonNode component) {
-        return component.at("/conditional/hide").asText().isEmpty()
-                && !component.at("/properties/quiesce").asText().equals("tasklist");
+    private List<JsonNode> alwaysVisible() {
+        return form.parts()
+                .filter(part -> part.withGroups()
+                        .allMatch(each ->
+                                each.at("/conditional/hide").asText().isEmpty() && !Form.isOnlyForTasklist(each)))
+                .map(Form.Part::json)
+                .toList();
     }
 
     private static Optional<String> rowsPath(JsonNode component) {
@@ -129,19 +124,5 @@ public record TaskForm(String text) {
         boolean isTable = component.path("type").asText().equals("table")
                 && component.path("columns").isArray();
         return isTable && rows.matches() ? Optional.of(rows.group(1)) : Optional.empty();
-    }
-
-    /** Flattens the groups. A group that is not wanted is left out with all that it holds. */
-    private List<JsonNode> components(Predicate<JsonNode> wanted) {
-        List<JsonNode> components = new ArrayList<>();
-        collect(Json.readTree("a deployed form", text), wanted, components);
-        return components;
-    }
-
-    private static void collect(JsonNode component, Predicate<JsonNode> wanted, List<JsonNode> components) {
-        if (wanted.test(component)) {
-            components.add(component);
-            component.path("components").forEach(inner -> collect(inner, wanted, components));
-        }
     }
 }

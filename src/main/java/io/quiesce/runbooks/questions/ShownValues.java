@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.run.step.VariableRole;
+import io.quiesce.runbooks.forms.Form;
 import io.quiesce.runbooks.forms.TaskForm;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class ShownValues {
         leftOut.addAll(evidence);
         leftOut.addAll(RECORDED_ELSEWHERE);
         printed.forEach((path, value) -> {
-            if (!value.isMissingNode() && !leftOut.contains(TaskForm.variableOf(path))) {
+            if (!value.isMissingNode() && !leftOut.contains(Form.variableOf(path))) {
                 shown.withObject(pointer(path).head()).set(pointer(path).last().getMatchingProperty(), value);
             }
         });
@@ -99,7 +100,7 @@ public final class ShownValues {
 
     /** Treats a serialized object as missing. Deserializing it would run code of its class. */
     static JsonNode valueAt(VariableScope task, String path) {
-        TypedValue value = task.getVariableTyped(TaskForm.variableOf(path), false);
+        TypedValue value = task.getVariableTyped(Form.variableOf(path), false);
         JsonNode tree = MissingNode.getInstance();
         if (value instanceof JsonValue json && json.getValueSerialized() != null) {
             tree = Json.parse(json.getValueSerialized()).orElse(tree);

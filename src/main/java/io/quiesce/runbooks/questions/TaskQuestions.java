@@ -115,8 +115,9 @@ public final class TaskQuestions {
 
     private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
         Map<String, @Nullable Object> values = values(task, context);
-        AskedForm form =
-                TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
+        AskedForm form = TaskForm.of(task)
+                .map(deployed -> forms.read(deployed.form(), values))
+                .orElse(AskedForm.NONE);
         Optional<DecisionScope> failure = scopes.failure(task);
         List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
                 .all().stream()

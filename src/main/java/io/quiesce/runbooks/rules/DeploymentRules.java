@@ -10,4 +10,9 @@ public interface DeploymentRules {
 
     /** Returns the breaches, ordered by file; empty if the deployment may take effect. */
     List<Violation> violations(Submission submission);
+
+    /** Applies only the rules that depend on this server and its inventory, for files that pass all others. */
+    default List<Violation> violationsOnThisServer(Submission submission) {
+        return violations(submission);
+    }
 }

@@ -43,6 +43,9 @@ public final class RunbookRules implements DeploymentRules {
 
     private static final Set<Rule> OF_EXPRESSIONS = Set.of(Rule.UNDEFINED_VARIABLE, Rule.BROKEN_EXPRESSION);
 
+    private static final List<Rule> OF_SERVER = List.of(
+            Rule.UNREADABLE_FILE, Rule.TENANT_GIVEN, Rule.UNKNOWN_RUNBOOK, Rule.UNKNOWN_NODES, Rule.START_FORM_MISFIT);
+
     private final StepCatalogue steps;
     private final Inventory inventory;
     private final Originals originals;
@@ -61,6 +64,17 @@ public final class RunbookRules implements DeploymentRules {
         } catch (WorkBudget.Exhausted exhausted) {
             return List.of(LimitRules.tooMuchWork());
         }
+    }
+
+    @Override
+    public List<Violation> violationsOnThisServer(Submission submission) {
+        Contents contents = Contents.of(submission, steps, inventory, originals, WorkBudget.unlimited());
+        boolean isClean = OF_SERVER.stream()
+                .flatMap(rule -> check(rule, contents))
+                .findAny()
+                .isEmpty();
+        // the full check applies the diagram's reviewed exceptions
+        return isClean ? List.of() : violations(submission);
     }
 
     private static List<Violation> violations(Contents contents) {

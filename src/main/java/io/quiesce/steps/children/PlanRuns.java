@@ -12,7 +12,6 @@ import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.series.TurnProgress;
-import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.steps.lifecycle.Children;
@@ -61,26 +60,39 @@ final class PlanRuns {
      * Starts further runs, and returns whether any is active. Starts none once a turn has no plan: the series is
      * blocked then, and each further run might only wait for the same timeout.
      */
-    boolean advance(StepContext context, Series series) {
-        List<TurnProgress> turns = series.turns(TurnState.WAITING);
-        long active = turns.stream()
-                .flatMap(turn -> Stream.ofNullable(turn.planRun()))
-                .filter(run -> run.endedAt() == null)
-                .count();
+    boolean advance(StepContext context) {
+        Series series = withTurnsToPlan(context.runId());
+        boolean isActive = series.turns().stream().anyMatch(turn -> turn.planRun() != null && !hasEnded(turn));
         if (!missing(series).isEmpty()) {
-            return active > 0;
+            return isActive;
         }
-        List<TurnProgress> next = turns.stream()
-                .filter(turn -> turn.planRun() == null && turn.turn().hasOwnPlan())
-                .limit(Math.max(0, AT_ONCE - active))
-                .toList();
-        for (TurnProgress turn : next) {
-            if (!start(context, series, turn.turn())) {
-                break;
+        for (TurnProgress turn : series.turns()) {
+            if (turn.planRun() == null && turn.turn().hasOwnPlan()) {
+                if (!start(context, series, turn.turn())) {
+                    return isActive;
+                }
+                isActive = true;
             }
-            active++;
         }
-        return active > 0;
+        return !series.turns().isEmpty();
+    }
+
+    /** Marks the turns whose plans have arrived, and returns the series with the next few turns. */
+    private Series withTurnsToPlan(String runId) {
+        while (true) {
+            Series series = store.withTurnsToPlan(runId, AT_ONCE).orElseThrow();
+            List<TurnProgress> planned = series.turns().stream()
+                    .filter(turn -> !turn.turn().hasOwnPlan() || hasEnded(turn))
+                    .toList();
+            if (planned.isEmpty() || !missing(series).isEmpty()) {
+                return series;
+            }
+            planned.forEach(turn -> store.markPlanned(runId, turn.name()));
+        }
+    }
+
+    private static boolean hasEnded(TurnProgress turn) {
+        return turn.planRun() != null && turn.planRun().endedAt() != null;
     }
 
     /** Returns the start variables of a turn's runs. */

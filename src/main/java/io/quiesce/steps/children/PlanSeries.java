@@ -127,7 +127,7 @@ final class PlanSeries implements ComposedSurvey {
 
     @Override
     public boolean isUnderWay(StepContext context) {
-        return store.of(context.runId())
+        return store.withTurnsToPlan(context.runId(), 1)
                 .filter(series -> series.planning().equals(context.workId()))
                 .isPresent();
     }
@@ -140,7 +140,8 @@ final class PlanSeries implements ComposedSurvey {
     }
 
     Outcome survey(StepContext context, SeriesOrder order) {
-        if (planRuns.advance(context, listed(context, order))) {
+        listTurns(context, order);
+        if (planRuns.advance(context)) {
             return Outcome.again(RunSeries.POLL);
         }
         ShownPlan shown = keep(context, order, store.of(context.runId()).orElseThrow());
@@ -148,21 +149,19 @@ final class PlanSeries implements ComposedSurvey {
     }
 
     /** Lists the turns once for each piece of work, however many rounds that takes. */
-    private Series listed(StepContext context, SeriesOrder order) {
-        Optional<Series> stored = store.of(context.runId());
+    private void listTurns(StepContext context, SeriesOrder order) {
+        Optional<Series> stored = store.withTurnsToPlan(context.runId(), 1);
         if (stored.filter(series -> series.begunAt() != null).isPresent()) {
             throw new IllegalStateException("A run has one series, and this run's has begun. Draw two runbooks.");
         }
-        return stored.filter(series -> series.planning().equals(context.workId()))
-                .orElseGet(() -> {
-                    Lease lease = context.lease();
-                    store.list(
-                            lease,
-                            context.workId(),
-                            order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
-                            new SeriesOptions(lease.settings()).pace(lease.takenAt()));
-                    return store.of(context.runId()).orElseThrow();
-                });
+        if (stored.filter(series -> series.planning().equals(context.workId())).isEmpty()) {
+            Lease lease = context.lease();
+            store.list(
+                    lease,
+                    context.workId(),
+                    order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
+                    new SeriesOptions(lease.settings()).pace(lease.takenAt()));
+        }
     }
 
     private ShownPlan keep(StepContext context, SeriesOrder order, Series series) {

@@ -13,6 +13,7 @@ import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.applications.RunningApplications;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
+import io.quiesce.steps.machines.SeriesReadings.Readings;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.ChosenNodes;
@@ -56,6 +57,7 @@ public final class HostCheck {
     private final OpenChangeProbe openChanges;
     private final MayStop mayStop;
     private final BatteryPlans battery;
+    private final SeriesReadings shared;
 
     HostCheck(
             ChosenNodes nodes,
@@ -72,7 +74,8 @@ public final class HostCheck {
             NeededSecrets secrets,
             OpenChangeProbe openChanges,
             MayStop mayStop,
-            BatteryPlans battery) {
+            BatteryPlans battery,
+            SeriesReadings shared) {
         this.openChanges = openChanges;
         this.nodes = nodes;
         this.diagrams = diagrams;
@@ -88,6 +91,7 @@ public final class HostCheck {
         this.secrets = secrets;
         this.mayStop = mayStop;
         this.battery = battery;
+        this.shared = shared;
     }
 
     /**
@@ -137,16 +141,18 @@ public final class HostCheck {
         Map<Target, InspectedHost> up = new TreeMap<>();
         Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
         NeededPrograms programs = new NeededPrograms(acts, scope);
-        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner).forEach((target, reading) -> {
-            reading.asOptional().ifPresent(host -> up.put(target, host));
-            if (!scope.leaveOut().has(target.node())) {
-                findings.addAll(
-                        findingsOf(target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
-            }
-        });
+        Readings readings = shared.of(context);
+        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner, readings)
+                .forEach((target, reading) -> {
+                    reading.asOptional().ifPresent(host -> up.put(target, host));
+                    if (!scope.leaveOut().has(target.node())) {
+                        findings.addAll(findingsOf(
+                                target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
+                    }
+                });
         findings.addAll(machines.keep(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
-        findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner));
+        findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
         findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
         Set<String> going = goingOff(acts, scope);

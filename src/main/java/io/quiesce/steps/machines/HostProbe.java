@@ -13,6 +13,7 @@ import io.quiesce.core.command.Unreadable;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.steps.machines.SeriesReadings.Readings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,13 +71,14 @@ final class HostProbe {
 
     /** @param programs the required programs, by node name */
     Map<Target, Reading<InspectedHost>> at(
-            Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
+            Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner, Readings readings) {
         return targets.isEmpty()
                 ? Map.of()
-                : fanOut.over(
-                        targets,
-                        target -> Reading.readable(
-                                () -> at(target, programs.getOrDefault(target.node(), Set.of()), runner)));
+                : fanOut.over(targets, target -> {
+                    Set<String> needed = programs.getOrDefault(target.node(), Set.of());
+                    return readings.get(
+                            List.of(WHAT, target, needed), () -> Reading.readable(() -> at(target, needed, runner)));
+                });
     }
 
     private Reading<InspectedHost> at(Target target, Set<String> programs, CommandRunner runner) {

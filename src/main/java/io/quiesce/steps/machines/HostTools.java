@@ -9,6 +9,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.steps.machines.SeriesReadings.Readings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,10 +60,10 @@ public final class HostTools {
     }
 
     /** Returns a finding with a remedy for each unmet requirement. Other probes report the silent nodes. */
-    List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
+    List<Finding> lacking(Collection<Target> nodes, CommandRunner runner, Readings readings) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> probe(target, runner, script()))
+            fanOut.over(nodes, target -> readings.get(List.of(WHAT, target), () -> probe(target, runner, script())))
                     .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
         }
         return findings;

@@ -9,13 +9,13 @@ import io.quiesce.record.seal.Seals;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.web.search.LastRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -115,6 +115,7 @@ final class OldRuns {
     private final Seals seals;
     private final ReadOnlyRuns readOnly;
     private final AuditLog audit;
+    private final DeletedHistory deleted;
 
     OldRuns(
             RunsSettings settings,
@@ -126,7 +127,8 @@ final class OldRuns {
             Clock clock,
             Seals seals,
             ReadOnlyRuns readOnly,
-            AuditLog audit) {
+            AuditLog audit,
+            DeletedHistory deleted) {
         this.settings = settings;
         this.needed = needed;
         this.lastRuns = lastRuns;
@@ -137,6 +139,7 @@ final class OldRuns {
         this.seals = seals;
         this.readOnly = readOnly;
         this.audit = audit;
+        this.deleted = deleted;
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
@@ -214,19 +217,17 @@ final class OldRuns {
     }
 
     private List<String> candidates(Instant before, int atMost) {
-        List<String> candidates = new ArrayList<>();
-        history.createHistoricProcessInstanceQuery()
-                .rootProcessInstances()
-                .finishedBefore(Date.from(before))
-                .orderByProcessInstanceEndTime()
-                .asc()
-                .listPage(0, atMost)
-                .forEach(root -> candidates.add(root.getId()));
+        List<String> candidates = new ArrayList<>(
+                jdbc.sql("select id from run where ended_at <= ? order by ended_at fetch first %d rows only"
+                                .formatted(atMost))
+                        .param(before.atOffset(ZoneOffset.UTC))
+                        .query(String.class)
+                        .list());
         // the history alone may have been deleted with a deployment
         candidates.addAll(jdbc.sql(
                         """
                         select w.root_id from work w
-                        where not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = w.root_id)
+                        where not exists (select 1 from run r where r.id = w.root_id)
                         group by w.root_id
                         having max(w.created_at) < ?
                         fetch first %d rows only"""
@@ -248,8 +249,7 @@ final class OldRuns {
         if (!instances.isEmpty()) {
             history.deleteHistoricProcessInstancesBulk(instances);
         }
-        // the engine does not delete the user operation log with the history
-        delete("ACT_HI_OP_LOG", "ROOT_PROC_INST_ID_ = ?", run);
+        deleted.removeOperationLog(run);
         delete("command_output", OF_COMMANDS, run);
         delete("unread_command", OF_COMMANDS, run);
         boolean routine = readOnly.of(run).filter(ReadOnlyRun::routine).isPresent();
@@ -263,6 +263,9 @@ final class OldRuns {
         }
         // its plan-only children become routine runs like any other, which are removed soon
         delete("child_run", "parent_id = ?", run);
+        jdbc.sql("update run set parent_id = null, is_turn = false where parent_id = ?")
+                .param(run)
+                .update();
         delete("machine", OUTDATED_MACHINES, run);
         return true;
     }
@@ -271,9 +274,9 @@ final class OldRuns {
         String uses =
                 """
                 select (select count(*) from lease where root_id = :run)
-                     + (select count(*) from child_run c join ACT_RU_EXECUTION e on e.ID_ = c.parent_id
-                        where c.child_id = :run)
-                     + (select count(*) from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :run)
+                     + (select count(*) from run r join run parent on parent.id = r.parent_id
+                        where r.id = :run and parent.ended_at is null)
+                    + (select count(*) from run where id = :run and ended_at is null)
                      + (select count(*) from work where root_id = :run
                         and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""";
         return jdbc.sql(uses).param("run", run).query(Long.class).single() > 0;

@@ -1,7 +1,7 @@
 package io.quiesce.web.control;
 
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.search.RunQuery;

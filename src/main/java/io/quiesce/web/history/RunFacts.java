@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.Readiness.Answer;
+import io.quiesce.run.row.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,15 +5,9 @@ import java.util.Optional;
 /**
  * An end event of the whole run.
  *
- * @param interruption the enclosing event sub-process, such as an abort; empty for an end of the main process
  * @param tone the status of a run that ends here, if the diagram gives one
  * @param next the key of the follow-up runbook, if the diagram names one
  * @param nextName the label to show instead of that runbook's name, if the diagram gives one
  */
 public record RunbookEnd(
-        String id,
-        String name,
-        Optional<String> interruption,
-        Optional<Tone> tone,
-        Optional<String> next,
-        Optional<String> nextName) {}
+        String id, String name, Optional<Tone> tone, Optional<String> next, Optional<String> nextName) {}

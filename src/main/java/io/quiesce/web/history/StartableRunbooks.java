@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
@@ -62,25 +60,15 @@ public final class StartableRunbooks {
         return new RunbookEnds(runbooks());
     }
 
-    /** Returns the event sub-processes that contain this end event. The engine records them as the run's end. */
-    public Set<String> interruptions(String end) {
-        return runbooks().stream()
-                .flatMap(runbook -> runbook.ends().stream())
-                .filter(each -> each.id().equals(end))
-                .flatMap(each -> each.interruption().stream())
-                .collect(Collectors.toSet());
-    }
-
     private StartableRunbook runbook(ProcessDefinition definition) {
         BpmnModelInstance model = model(definition);
         List<RunbookEnd> ends = new ArrayList<>();
         for (EndEvent end : model.getModelElementsByType(EndEvent.class)) {
-            if (end.getParentElement() instanceof Process) {
-                ends.add(end(end, Optional.empty()));
-            } else if (end.getParentElement() instanceof SubProcess event
-                    && event.triggeredByEvent()
-                    && event.getParentElement() instanceof Process) {
-                ends.add(end(end, Optional.of(event.getId())));
+            if (end.getParentElement() instanceof Process
+                    || (end.getParentElement() instanceof SubProcess event
+                            && event.triggeredByEvent()
+                            && event.getParentElement() instanceof Process)) {
+                ends.add(end(end));
             }
         }
         String key = definition.getKey();
@@ -95,11 +83,10 @@ public final class StartableRunbooks {
         return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")), action);
     }
 
-    private static RunbookEnd end(EndEvent end, Optional<String> interruption) {
+    private static RunbookEnd end(EndEvent end) {
         return new RunbookEnd(
                 end.getId(),
                 Objects.requireNonNullElse(end.getName(), end.getId()),
-                interruption,
                 ExtensionProperty.filled(end, "result").flatMap(StartableRunbooks::tone),
                 ExtensionProperty.filled(end, "next"),
                 ExtensionProperty.filled(end, "nextName"));

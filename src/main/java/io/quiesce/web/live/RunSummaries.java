@@ -1,11 +1,11 @@
 package io.quiesce.web.live;
 
 import io.quiesce.run.execution.Work;
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.StartableRunbooks;

@@ -1,6 +1,7 @@
 package io.quiesce.web.overview;
 
 import io.quiesce.automation.notifications.message.NoticeQuestion;
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.PlainWordings;
@@ -21,13 +22,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LongestWaits {
 
-    private static final String OPEN_TASKS = "from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_";
-
-    /** Selects only original incidents. The engine copies each incident to every calling process. */
-    private static final String INCIDENTS =
-            """
-            from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
-            where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)""";
+    private static final String OPEN_TASKS = "from %s w".formatted(EngineViews.TASKS);
+    private static final String INCIDENTS = "from %s w where w.run is not null".formatted(EngineViews.INCIDENTS);
 
     private final JdbcClient jdbc;
     private final RunList runs;
@@ -55,8 +51,8 @@ public final class LongestWaits {
     ListHead<AskingRun> questions(int atMost) {
         List<TaskOfRun> oldest = jdbc.sql(
                         """
-                        select E.ROOT_PROC_INST_ID_, T.ID_ %s
-                        order by T.CREATE_TIME_, T.ID_ fetch first %s rows only"""
+                        select run, id %s
+                        order by since, id fetch first %s rows only"""
                                 .formatted(OPEN_TASKS, atMost))
                 .query((row, index) -> new TaskOfRun(row.getString(1), row.getString(2)))
                 .list();
@@ -87,7 +83,7 @@ public final class LongestWaits {
     }
 
     private Set<String> runsAndParents(String from) {
-        String runs = "select E.ROOT_PROC_INST_ID_ " + from;
+        String runs = "select run " + from;
         return jdbc.sql("%1$s union select parent_id from child_run where child_id in (%1$s)".formatted(runs))
                 .query(String.class)
                 .set();
@@ -97,9 +93,8 @@ public final class LongestWaits {
     ListHead<RunWithIncident> stuck(int atMost) {
         List<IncidentOfRun> oldest = jdbc.sql(
                         """
-                        select E.ROOT_PROC_INST_ID_, I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''),
-                            I.INCIDENT_TYPE_, coalesce(I.INCIDENT_MSG_, ''), I.INCIDENT_TIMESTAMP_ %s
-                        order by I.INCIDENT_TIMESTAMP_, I.ID_ fetch first %s rows only"""
+                        select run, definition_id, element, kind, message, since %s
+                        order by since, id fetch first %s rows only"""
                                 .formatted(INCIDENTS, atMost))
                 .query(LongestWaits::incident)
                 .list();

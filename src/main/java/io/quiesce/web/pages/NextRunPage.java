@@ -5,6 +5,7 @@ import static org.springframework.web.bind.annotation.RequestMethod.POST;
 
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.control.NextRunStarter;
 import io.quiesce.web.control.RemainingNodes;
@@ -14,7 +15,6 @@ import io.quiesce.web.control.StartButton;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.search.LastRuns;
 import io.quiesce.web.visitor.Privilege;

@@ -1,9 +1,12 @@
 package io.quiesce.web.search;
 
+import io.quiesce.run.row.RunRows;
+import io.quiesce.run.row.StateCandidates;
 import io.quiesce.web.evidence.Evidence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -21,26 +24,17 @@ public final class ClusterHistory {
                     .formatted(Evidence.ACTS);
 
     private final JdbcClient jdbc;
-    private final RunSearch search;
+    private final RunRows runs;
 
-    ClusterHistory(JdbcClient jdbc, RunSearch search) {
+    ClusterHistory(JdbcClient jdbc, RunRows runs) {
         this.jdbc = jdbc;
-        this.search = search;
+        this.runs = runs;
     }
 
     /** Maps each cluster to the ids that {@link StateCandidates#ranked} returns for it. */
     public Map<String, List<String>> endedRuns(String only, int recent) {
-        Map<String, StateCandidates> candidates = new HashMap<>();
-        for (RunSearch.Ended run : search.ended(only)) {
-            String place = run.kind().place();
-            int slash = place.indexOf('/');
-            String cluster = slash < 0 ? place : place.substring(0, slash);
-            if (only.equals(ANY_CLUSTER) || only.equals(cluster)) {
-                candidates
-                        .computeIfAbsent(cluster, any -> new StateCandidates())
-                        .addOlder(run.id(), run.kind(), run.hasPlan());
-            }
-        }
+        Map<String, StateCandidates> candidates =
+                runs.stateCandidates(Optional.of(only).filter(name -> !name.equals(ANY_CLUSTER)));
         Set<String> idle = idleAmong(
                 candidates.values().stream().flatMap(StateCandidates::ids).toList());
         Map<String, List<String>> ranked = new HashMap<>();

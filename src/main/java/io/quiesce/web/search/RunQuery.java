@@ -2,7 +2,7 @@ package io.quiesce.web.search;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Words;
-import io.quiesce.web.history.RunState;
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.visitor.RunSentences;
 import java.time.DateTimeException;
 import java.time.Instant;

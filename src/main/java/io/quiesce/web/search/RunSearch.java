@@ -1,21 +1,14 @@
 package io.quiesce.web.search;
 
 import io.quiesce.record.transcript.Words;
-import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
-import io.quiesce.web.history.StartableRunbooks;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/**
- * Finds runs. Thread-safe.
- *
- * <p>Reads the engine's table of process instances with SQL. The engine's query API cannot filter by word or node. It
- * also counts every match, while users only need to know whether there are more.
- */
+/** Finds runs. Thread-safe. */
 @Component
 public final class RunSearch {
 
@@ -27,13 +20,11 @@ public final class RunSearch {
     private final JdbcClient jdbc;
     private final RunList runs;
     private final RunsByWord byWord;
-    private final StartableRunbooks startable;
 
-    RunSearch(JdbcClient jdbc, RunList runs, RunsByWord byWord, StartableRunbooks startable) {
+    RunSearch(JdbcClient jdbc, RunList runs, RunsByWord byWord) {
         this.jdbc = jdbc;
         this.runs = runs;
         this.byWord = byWord;
-        this.startable = startable;
     }
 
     /**
@@ -63,7 +54,7 @@ public final class RunSearch {
             List<String> all = all(query, Math.max(from + PER_PAGE, COUNTED) + 1);
             return page(query, all.stream().skip(from).toList(), all.size());
         }
-        RunConditions conditions = new RunConditions(query, startable);
+        RunConditions conditions = new RunConditions(query);
         List<String> ids =
                 ids(query, conditions, " offset " + from + " rows fetch first " + (PER_PAGE + 1) + " rows only");
         return page(query, ids, count(conditions));
@@ -81,7 +72,7 @@ public final class RunSearch {
 
     /** Returns the ids of the matching runs, in the query's sort order. */
     public List<String> all(RunQuery query, int atMost) {
-        RunConditions conditions = new RunConditions(query, startable);
+        RunConditions conditions = new RunConditions(query);
         List<WordRange> words = wordRanges(query);
         return words.isEmpty()
                 ? ids(query, conditions, " fetch first " + atMost + " rows only")
@@ -92,37 +83,10 @@ public final class RunSearch {
     public List<String> recentlyEndedIds(int atMost) {
         return jdbc.sql(
                         """
-                        select p.ID_ from ACT_HI_PROCINST p
-                        where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                          and p.ID_ not in (select root_id from read_only_run where routine) and p.ID_ not in %s
-                        order by p.END_TIME_ desc, p.ID_ fetch first %s rows only"""
-                                .formatted(ChildRuns.IDS, atMost))
+                        select id from run where ended_at is not null and not routine and parent_id is null
+                        order by ended_at desc, id fetch first %s rows only"""
+                                .formatted(atMost))
                 .query(String.class)
-                .list();
-    }
-
-    record Ended(String id, StateCandidates.Kind kind, boolean hasPlan) {}
-
-    /**
-     * Returns the ended runs that held a lock and whose business key has this prefix, the latest first. Window functions
-     * could return fewer rows, but take twice as long to sort all runs by their texts.
-     */
-    List<Ended> ended(String prefix) {
-        return jdbc.sql(
-                        """
-                        select p.ID_, coalesce(p.BUSINESS_KEY_, ''), p.PROC_DEF_KEY_, p.END_ACT_ID_, n.root_id
-                        from ACT_HI_PROCINST p left join plan n on n.root_id = p.ID_
-                        where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                          and p.ID_ not in (select root_id from read_only_run) and p.ID_ not in %s
-                          and (:prefix = '' or p.BUSINESS_KEY_ like :begins)
-                        order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_"""
-                                .formatted(ChildRuns.IDS_OF_NODES))
-                .param("prefix", prefix)
-                .param("begins", prefix + "%")
-                .query((row, index) -> new Ended(
-                        row.getString(1),
-                        new StateCandidates.Kind(row.getString(2), row.getString(3), row.getString(4)),
-                        row.getString(5) != null))
                 .list();
     }
 
@@ -159,16 +123,16 @@ public final class RunSearch {
     private static String order(RunQuery query) {
         String column =
                 switch (query.order()) {
-                    case STARTED -> "p.START_TIME_";
-                    case ENDED -> "p.END_TIME_";
-                    case TOOK -> "p.DURATION_";
-                    case RUNBOOK -> "p.PROC_DEF_KEY_";
-                    case WHERE -> "p.BUSINESS_KEY_";
-                    case PERSON -> "p.START_USER_ID_";
+                    case STARTED -> "p.started_at";
+                    case ENDED -> "p.ended_at";
+                    case TOOK -> "p.took_millis";
+                    case RUNBOOK -> "p.runbook";
+                    case WHERE -> "p.place";
+                    case PERSON -> "p.person";
                 };
         String sorting = column + (query.descending() ? " desc" : " asc");
         return query.order() == RunQuery.Order.STARTED
-                ? sorting + ", p.ID_"
-                : sorting + " nulls last, p.START_TIME_ desc, p.ID_";
+                ? sorting + ", p.id"
+                : sorting + " nulls last, p.started_at desc, p.id";
     }
 }

@@ -30,7 +30,7 @@ public final class RunsByWord {
     private static final String HAS_WORD =
             """
             (select 1 from run_word w
-            where w.root_id = p.ID_ and w.word >= :from%1$s and w.word < :to%1$s
+            where w.root_id = p.id and w.word >= :from%1$s and w.word < :to%1$s
             fetch first 1 rows only) = 1""";
 
     private final JdbcClient jdbc;
@@ -82,7 +82,7 @@ public final class RunsByWord {
     }
 
     private List<String> filterBatch(List<String> runs, List<WordRange> words) {
-        StringBuilder sql = new StringBuilder("select p.ID_ from ACT_HI_PROCINST p where p.ID_ in (:runs)");
+        StringBuilder sql = new StringBuilder("select p.id from run p where p.id in (:runs)");
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
         for (WordRange word : words) {
             int number = values.size();

@@ -1,14 +1,12 @@
 package io.quiesce.web.starting;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.core.basics.Json;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.AskedForm;
+import io.quiesce.runbooks.forms.Form;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.forms.FormReader;
-import io.quiesce.runbooks.forms.TaskForm;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +59,8 @@ public record StartForm(String cluster, List<String> paragraphs, List<StartField
      * @return empty if only Tasklist can show the form as its author meant it
      */
     static Optional<StartForm> read(FormReader reader, String json, String cluster, Map<String, String> given) {
-        List<JsonNode> components = new ArrayList<>();
-        collect(Json.readTree("a deployed form", json), components);
+        Form parsed = Form.ofDeployed(json);
+        List<JsonNode> components = parsed.components().toList();
         if (!components.stream().allMatch(StartForm::isPlain)) {
             return Optional.empty();
         }
@@ -70,7 +68,7 @@ public record StartForm(String cluster, List<String> paragraphs, List<StartField
         components.forEach(component -> limits.put(component.path("key").asText(), limits(component)));
         Map<String, @Nullable Object> values = new HashMap<>(given);
         values.put(CLUSTER, cluster);
-        AskedForm form = reader.readStart(json, values);
+        AskedForm form = reader.readStart(parsed, values);
         Stream<String> texts = form.parts().stream().map(FormPart::lines).flatMap(List::stream);
         return Optional.of(new StartForm(
                 cluster,
@@ -82,18 +80,11 @@ public record StartForm(String cluster, List<String> paragraphs, List<StartField
                         .toList()));
     }
 
-    private static void collect(JsonNode parent, List<JsonNode> components) {
-        for (JsonNode component : parent.path("components")) {
-            components.add(component);
-            collect(component, components);
-        }
-    }
-
     private static boolean isPlain(JsonNode component) {
         String key = component.path("key").asText();
         boolean listsNodes = component.at("/properties/quiesce").asText().equals("nodes");
         return TYPES.contains(component.path("type").asText())
-                && TaskForm.variableOf(key).equals(key)
+                && Form.variableOf(key).equals(key)
                 && (listsNodes || !component.has("valuesExpression"))
                 && OF_FORM_JS.stream().map(component::at).map(JsonNode::asText).allMatch(Set.of("", "false")::contains)
                 && limits(component).values().stream().noneMatch(limit -> limit.startsWith("="));

@@ -128,8 +128,7 @@ class GaugesIT {
         String child =
                 runtime.startProcessInstanceByKey("watched", "test-ovs/n2").getId();
         started.add(child);
-        jdbc.sql(
-                        "insert into child_run (parent_id, turn, child_id, variables, started_at) values (?, '1', ?, '{}', now())")
+        jdbc.sql("update run set parent_id = ? where id = ?")
                 .params(draining, child)
                 .update();
 

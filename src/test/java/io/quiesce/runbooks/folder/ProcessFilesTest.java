@@ -17,8 +17,7 @@ class ProcessFilesTest {
 
     @Test
     void takeTheFileThatIsNamedAfterTheProcessAndNameItsCopy() {
-        ProcessFiles files =
-                ProcessFiles.among(Map.of("night.bpmn", NIGHT, "try.bpmn", NIGHT), FOLDER, new ParsedProcesses());
+        ProcessFiles files = ProcessFiles.among(Map.of("night.bpmn", NIGHT, "try.bpmn", NIGHT), FOLDER);
 
         assertThat(files.diagrams()).containsOnlyKeys("night.bpmn");
         assertThat(files.faults())
@@ -31,8 +30,7 @@ class ProcessFilesTest {
 
     @Test
     void takeNoneIfNoFileIsNamedAfterTheProcess() {
-        ProcessFiles files =
-                ProcessFiles.among(Map.of("a.bpmn", NIGHT, "b.bpmn", NIGHT), FOLDER, new ParsedProcesses());
+        ProcessFiles files = ProcessFiles.among(Map.of("a.bpmn", NIGHT, "b.bpmn", NIGHT), FOLDER);
 
         assertThat(files.diagrams()).isEmpty();
         assertThat(files.processes()).containsExactly("night");
@@ -41,8 +39,7 @@ class ProcessFilesTest {
 
     @Test
     void keepAnUnreadableDiagramForTheDeploymentCheck() {
-        assertThat(ProcessFiles.among(Map.of("x.bpmn", "<bpmn"), FOLDER, new ParsedProcesses())
-                        .diagrams())
+        assertThat(ProcessFiles.among(Map.of("x.bpmn", "<bpmn"), FOLDER).diagrams())
                 .containsOnlyKeys("x.bpmn");
     }
 }

@@ -14,7 +14,8 @@ class FormOptionsTest {
     void aNullAmongTheOptionsIsLeftOut(String options) {
         String form = "{'components': [{'type': 'select', 'key': 'node', %s}]}".formatted(options);
 
-        AskedForm read = new FormReader().read(form.replace('\'', '"'), Map.of("nodes", Arrays.asList("n1", null)));
+        AskedForm read = new FormReader()
+                .read(Form.ofDeployed(form.replace('\'', '"')), Map.of("nodes", Arrays.asList("n1", null)));
 
         assertThat(read.fields().get(0).options()).containsExactly(new FormOption("n1", "n1"));
     }

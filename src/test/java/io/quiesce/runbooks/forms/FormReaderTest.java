@@ -24,11 +24,11 @@ class FormReaderTest {
     private static AskedForm shipped(String name) throws IOException {
         Map<String, @Nullable Object> values = new ObjectMapper()
                 .readValue(Path.of("forms", name + ".data.json").toFile(), new TypeReference<>() {});
-        return READER.read(Files.readString(Path.of("forms", name + ".form")), values);
+        return READER.read(Form.ofDeployed(Files.readString(Path.of("forms", name + ".form"))), values);
     }
 
     private static AskedForm form(String components, Map<String, @Nullable Object> values) {
-        return READER.read("{\"components\": [" + components.replace('\'', '"') + "]}", values);
+        return READER.read(Form.ofDeployed("{\"components\": [" + components.replace('\'', '"') + "]}"), values);
     }
 
     @Test

@@ -12,11 +12,12 @@ class TaskFormTest {
                 {"type": "text", "text": "{{drain.left}} left"},
                 {"type": "radio", "key": "decision"},
                 {"type": "group", "components": [{"type": "textfield", "key": "ticket.number"}]},
-                {"type": "group", "path": "contact", "components": []}]}""");
+                {"type": "group", "path": "contact", "components": [{"type": "textfield", "key": "name"}]},
+                {"type": "textfield", "key": "reason", "disabled": true}]}""");
 
     @Test
     void namesTheVariablesThatItSends() {
-        assertThat(FORM.fields()).contains("decision", "ticket", "contact").doesNotContain("drain");
+        assertThat(FORM.fields()).containsExactly("contact", "decision", "ticket");
     }
 
     @Test

@@ -4,21 +4,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The same figures at the usual size and at ten times that size, in one run of a benchmark. Other programs change both, so
+ * The same figures at the usual size and at a much larger one, in one run of a benchmark. Other programs change both, so
  * only their ratio counts.
  */
-public record Growth(Map<String, Double> usual, Map<String, Double> tenfold) {
+public record Growth(Map<String, Double> usual, Map<String, Double> larger) {
 
     public double of(String figure) {
-        return tenfold.get(figure) / usual.get(figure);
+        return larger.get(figure) / usual.get(figure);
     }
 
     @Override
     public String toString() {
-        StringBuilder table =
-                new StringBuilder("%n%-50s %12s %12s %8s%n".formatted("", "usual", "ten times", "growth"));
+        StringBuilder table = new StringBuilder("%n%-50s %12s %12s %8s%n".formatted("", "usual", "larger", "growth"));
         usual.forEach((figure, value) -> table.append(String.format(
-                Locale.ROOT, "%-50s %12.1f %12.1f %8.1f%n", figure, value, tenfold.get(figure), of(figure))));
+                Locale.ROOT, "%-50s %12.1f %12.1f %8.1f%n", figure, value, larger.get(figure), of(figure))));
         return table.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.scenario.bench;
 
+import io.quiesce.run.row.RunRows;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Simulates years of use by copying the existing runs. Each copy is 20 minutes older than the previous one and has the
@@ -66,19 +68,19 @@ final class ManyRuns {
     }
 
     /**
-     * Copies the existing runs up to this total. The last twelve digits of all ids are the number of the copy.
+     * Copies the existing runs up to this total; a later call adds more. The last twelve digits of all ids are the number of the copy.
      *
      * @return the runs whose texts are not truncated
      */
     List<String> fill(int runs) {
-        List<String> originals = jdbc.queryForList(
-                "select ID_ from ACT_HI_PROCINST where SUPER_PROCESS_INSTANCE_ID_ is null order by START_TIME_",
-                String.class);
+        jdbc.execute("create table if not exists originals as select id, started_at from run");
+        List<String> originals = jdbc.queryForList("select id from originals order by started_at", String.class);
+        int first = jdbc.queryForObject("select count(*) from run", Integer.class) - originals.size() + 1;
         jdbc.execute("create table copies (n integer primary key, original varchar(64), digits varchar(12))");
         jdbc.execute("create index copies_of on copies (original, n)");
         List<Object[]> rows = new ArrayList<>();
         List<String> whole = new ArrayList<>();
-        for (int copy = 1; copy <= runs - originals.size(); copy++) {
+        for (int copy = first; copy <= runs - originals.size(); copy++) {
             String original = originals.get(copy % originals.size());
             rows.add(new Object[] {copy, original, "%012x".formatted(copy)});
             if (copy % WHOLE_EVERY == 0) {
@@ -89,8 +91,8 @@ final class ManyRuns {
         List<String> statements = new ArrayList<>();
         TABLES.forEach((table, root) -> {
             Map<String, String> columns = columns(table);
-            jdbc.execute("create table whole_" + table + " as select * from " + table);
-            jdbc.execute("create table short_" + table + " as select "
+            jdbc.execute("create table if not exists whole_" + table + " as select * from " + table);
+            jdbc.execute("create table if not exists short_" + table + " as select "
                     + columns.entrySet().stream()
                             .map(column -> isText(column.getValue())
                                     ? "left(" + column.getKey() + ", " + SHORT_TEXT + ") as " + column.getKey()
@@ -105,7 +107,7 @@ final class ManyRuns {
                 + " from copies k where k.n between ? and ?");
         Map<String, String> indexes = indexes();
         indexes.keySet().forEach(name -> jdbc.execute("drop index " + name));
-        for (int from = 1; from <= rows.size(); from += AT_ONCE) {
+        for (int from = first; from < first + rows.size(); from += AT_ONCE) {
             for (String statement : statements) {
                 jdbc.update(statement, from, from + AT_ONCE - 1);
             }
@@ -113,9 +115,9 @@ final class ManyRuns {
         // Old runs have been sealed long ago. Otherwise the engine would seal them during the measurement.
         jdbc.update("insert into sealed_run (run_id, removed) select " + idOf("k.original") + ", false from copies k");
         jdbc.execute("drop table copies");
-        TABLES.keySet().forEach(table -> jdbc.execute("drop table whole_" + table));
-        TABLES.keySet().forEach(table -> jdbc.execute("drop table short_" + table));
         indexes.values().forEach(jdbc::execute);
+        jdbc.execute("analyze");
+        new RunRows(JdbcClient.create(jdbc)).rebuild();
         jdbc.execute("analyze");
         return whole;
     }

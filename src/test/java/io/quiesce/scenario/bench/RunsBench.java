@@ -30,7 +30,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class RunsBench {
 
     private static final int RUNS = 20_000;
-    private static final int COMMANDS = 1_000_000;
+    private static final int FEW_RUNS = 200;
+    private static final double MAX_GROWTH = 1.5;
+    private static final int COMMANDS_PER_RUN = 50;
     private static final int WARM_UP = 10;
     private static final int REQUESTS = 60;
     private static final double MAX_MILLIS = 300;
@@ -51,27 +53,50 @@ class RunsBench {
     private void measure(Store store) throws SQLException {
         try (CrashScenario voyage = new CrashScenario(directory, someOfEach(), Plan.unharmed(store))) {
             assertThat(voyage.go().faults()).isEmpty();
-            List<String> runs = new ArrayList<>();
-            long filled = System.nanoTime();
+            String run = fill(voyage, store, FEW_RUNS).get(0);
+            Map<String, Double> withFew;
+            try (Forked engine = voyage.oneMoreEngine()) {
+                withFew = medians(engine.awaitPort(), run);
+            }
+            List<String> runs = fill(voyage, store, RUNS);
+            try (Forked engine = voyage.oneMoreEngine()) {
+                Growth growth = new Growth(withFew, medians(engine.awaitPort(), run));
+                System.out.println(growth);
+                measure(engine.awaitPort(), runs);
+                assertThat(withFew.keySet())
+                        .allSatisfy(page -> assertThat(growth.of(page)).as(page).isLessThan(MAX_GROWTH));
+            }
+        }
+    }
+
+    private static List<String> fill(CrashScenario voyage, Store store, int total) throws SQLException {
+        long begun = System.nanoTime();
+        try (Connection connection = voyage.dataSource().getConnection()) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            List<String> runs = new ManyRuns(jdbc, store == Store.H2).fill(total);
             Map<String, Long> rows = new LinkedHashMap<>();
-            try (Connection connection = voyage.dataSource().getConnection()) {
-                JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-                runs.addAll(new ManyRuns(jdbc, store == Store.H2).fill(RUNS));
-                for (String table : List.of("ACT_HI_PROCINST", "ACT_HI_DETAIL", "command", "run_word")) {
-                    rows.put(table, jdbc.queryForObject("select count(*) from " + table, Long.class));
-                }
+            for (String table : List.of("run", "ACT_HI_PROCINST", "ACT_HI_DETAIL", "command", "run_word")) {
+                rows.put(table, jdbc.queryForObject("select count(*) from " + table, Long.class));
             }
             System.out.printf(
                     Locale.ROOT,
                     "%n%s: filled in %d s with %s%n",
                     store,
-                    (System.nanoTime() - filled) / 1_000_000_000,
+                    (System.nanoTime() - begun) / 1_000_000_000,
                     rows);
-            assertThat(rows.get("command")).isGreaterThan(COMMANDS);
-            try (Forked engine = voyage.oneMoreEngine()) {
-                measure(engine.awaitPort(), runs);
-            }
+            assertThat(rows.get("command")).isGreaterThan((long) total * COMMANDS_PER_RUN);
+            return runs;
         }
+    }
+
+    /** The first round warms the engine up. */
+    private static Map<String, Double> medians(int port, String run) {
+        Map<String, Double> medians = new LinkedHashMap<>();
+        for (int round = 0; round < 2; round++) {
+            medians.put("front page, ms", took(port, number -> "/")[REQUESTS / 2]);
+            medians.put("a run's page, ms", took(port, number -> "/runs/" + run)[REQUESTS / 2]);
+        }
+        return medians;
     }
 
     /** Whole runs of both stacks, some of which were abandoned. */

@@ -94,10 +94,17 @@ public final class Forked implements AutoCloseable {
 
     private static Forked process(Path directory, String name, List<String> program, List<String> arguments) {
         // Without the optimising compiler the code cache is 48 MB by default, which a long scenario fills.
-        List<String> line = new ArrayList<>(
-                List.of(Launch.java(), "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
-        line.addAll(program);
-        line.addAll(arguments);
+        List<String> options =
+                new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
+        options.addAll(program);
+        options.addAll(arguments);
+        return withOptions(directory, name, options);
+    }
+
+    /** Starts Java with exactly these options and arguments. */
+    static Forked withOptions(Path directory, String name, List<String> options) {
+        List<String> line = new ArrayList<>(List.of(Launch.java()));
+        line.addAll(options);
         try {
             Path output = Files.createTempFile(directory, name + "-", ".log");
             ProcessBuilder builder = new ProcessBuilder(line);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -11,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Today's engine and lab, started on the database and the hosts that an earlier release left behind. */
 final class Upgrade implements AutoCloseable {
@@ -28,6 +31,8 @@ final class Upgrade implements AutoCloseable {
     private final Forked engine;
     private final int labPort;
     private final int port;
+    private final String archive;
+    private final JsonNode listedRuns;
 
     /** @param archive one of the archives of {@link LeftBehind} */
     Upgrade(Path directory, String archive) throws IOException {
@@ -35,10 +40,27 @@ final class Upgrade implements AutoCloseable {
             first.awaitPort();
         }
         LeftBehind.putInto(directory, archive);
+        if (archive.equals(LeftBehind.FORMAT_3)) {
+            // these copies name the ports and keys of the lab that made the archive
+            JdbcClient.create(new DriverManagerDataSource("jdbc:h2:" + directory.resolve("db"), "sa", ""))
+                    .sql("delete from run_inventory")
+                    .update();
+        }
         lab = Forked.lab(directory, PACE);
         labPort = lab.awaitPort();
         engine = Forked.start(directory, "engine", engineArguments(directory));
         port = engine.awaitPort();
+        this.archive = archive;
+        listedRuns = new Desk(port, "admin").get("/api/v1/runs?kind=all").body().path("runs");
+    }
+
+    /** Compares the list right after the upgrade with the one that commit 78f94f8c built from the engine's history. */
+    void assertRunsWereListedAsBefore() throws IOException {
+        JsonNode before =
+                new ObjectMapper().readTree(Upgrade.class.getResourceAsStream(archive.replace(".zip", "-runs.json")));
+
+        assertThat(before).isNotEmpty();
+        assertThat(listedRuns).containsSubsequence(before);
     }
 
     static List<String> engineArguments(Path directory) {
@@ -62,13 +84,15 @@ final class Upgrade implements AutoCloseable {
         return new LabHosts(labPort, cluster);
     }
 
-    /** The run that the earlier release began on a cluster. */
+    /** The last run that the earlier release began on a cluster. */
     Run earlierRun(String businessKey) {
-        JsonNode runs = new Desk(port, "admin")
-                .get("/engine-rest/history/process-instance?rootProcessInstances=true&sortBy=startTime&sortOrder=asc"
-                        + "&processInstanceBusinessKey=" + businessKey)
-                .body();
-        return new Run(port, runs.get(0).path("id").asText(), businessKey);
+        JsonNode latest = listedRuns
+                .valueStream()
+                .filter(run -> businessKey.equals(
+                        (run.path("cluster").asText() + "/" + run.path("node").asText()).replaceFirst("/$", "")))
+                .findFirst()
+                .orElseThrow();
+        return new Run(port, latest.path("id").asText(), businessKey);
     }
 
     /** Until a drain has ended by itself, its short limit opens its task again and again. */

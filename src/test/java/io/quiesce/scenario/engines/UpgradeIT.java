@@ -42,6 +42,11 @@ class UpgradeIT {
     }
 
     @Test
+    void theRunsAreListedAsBefore() throws IOException {
+        upgrade.assertRunsWereListedAsBefore();
+    }
+
+    @Test
     void aShutdownWhosePlanWaitsForItsApprovalEndsWithEachActDoneOnce() {
         Run run = upgrade.earlierRun(OVS);
         assertThat(run.shown("Task_ApprovePlan", "planView").asText()).contains("ovs-m1");

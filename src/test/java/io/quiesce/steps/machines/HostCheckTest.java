@@ -89,7 +89,7 @@ class HostCheckTest {
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .at(List.of(node), Map.of(), host)
+                .at(List.of(node), Map.of(), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 

@@ -3,12 +3,14 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.lease.ChildRun;
 import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,31 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
         assertThat(hosts.changes("reboot")).containsExactly("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
         assertThat(hosts.changes("snapshot")).isEqualTo(hosts.changes("reboot"));
         assertThat(hosts.changes("vm-start")).containsExactly("web01", "db01");
+    }
+
+    @Test
+    void thePlanSurveysTheClusterOnceAndATurnOnlyForItsOwnPlanAndBeforeTheReboot() {
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-e2, ovs-m3"));
+        run.asks("Task_ApprovePlan");
+
+        assertThat(children(run, true))
+                .hasSize(2)
+                .flatMap(this::surveysOfBystander)
+                .hasSize(1);
+
+        run.approve().endsAt(DONE);
+
+        assertThat(children(run, false)).map(this::surveysOfBystander).allSatisfy(steps -> assertThat(steps)
+                .containsExactly("Task_SurveyServerReboot", "Task_RebootHosts"));
+    }
+
+    /** Returns the step of each survey. Only a survey lists the guests of a node that takes no turn. */
+    private List<String> surveysOfBystander(ChildRun child) {
+        return jdbc.sql(
+                        "select step from command where root_id = ? and node = 'ovs-m1' and line like '%virsh%' order by no")
+                .param(child.id())
+                .query((row, index) -> row.getString(1))
+                .list();
     }
 
     @Test

@@ -91,8 +91,8 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
 
     private void endedDaysAgo(int days, String run) {
         execute(
-                "update ACT_HI_PROCINST set END_TIME_ = ? where ROOT_PROC_INST_ID_ = ?",
-                java.sql.Timestamp.from(NOW.minus(Duration.ofDays(days))),
+                "update run set ended_at = ? where id = ?",
+                NOW.minus(Duration.ofDays(days)).atOffset(ZoneOffset.UTC),
                 run);
     }
 

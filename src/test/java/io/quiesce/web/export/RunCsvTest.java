@@ -2,8 +2,8 @@ package io.quiesce.web.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookVersion;
 import java.io.IOException;
 import java.io.StringWriter;

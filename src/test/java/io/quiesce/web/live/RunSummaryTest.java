@@ -9,6 +9,7 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.DebtKind;
+import io.quiesce.run.row.RunState;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.evidence.DrainChart;
@@ -17,7 +18,6 @@ import io.quiesce.web.evidence.TimelineSpan;
 import io.quiesce.web.history.NextRunbook;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -34,14 +34,9 @@ class RunSummaryTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
     private static final RunbookEnd OFF = new RunbookEnd(
-            "End_Off",
-            "It is off",
-            Optional.empty(),
-            Optional.of(Tone.good),
-            Optional.of("x-up"),
-            Optional.of("Start it again"));
-    private static final RunbookEnd OF_AN_EDITOR = new RunbookEnd(
-            "End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            "End_Off", "It is off", Optional.of(Tone.good), Optional.of("x-up"), Optional.of("Start it again"));
+    private static final RunbookEnd OF_AN_EDITOR =
+            new RunbookEnd("End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty());
     private static final RunbookEnds ENDS = new RunbookEnds(List.of(
             new StartableRunbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false),
             new StartableRunbook("x-up", "Restart", "Brings it back.", List.of(), false)));

@@ -8,9 +8,9 @@ import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.lease.Lease;
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -57,7 +57,7 @@ final class CephCluster {
     }
 
     private static RunbookEnd end(String id, Tone tone, @Nullable String next) {
-        return new RunbookEnd(id, id, Optional.empty(), Optional.of(tone), Optional.ofNullable(next), Optional.empty());
+        return new RunbookEnd(id, id, Optional.of(tone), Optional.ofNullable(next), Optional.empty());
     }
 
     private Instant later() {

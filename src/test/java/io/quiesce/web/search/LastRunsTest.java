@@ -2,8 +2,8 @@ package io.quiesce.web.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.history.RunState;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -32,7 +32,7 @@ class LastRunsTest {
 
     private static RunbookEnd end(String id, Tone tone, String next) {
         Optional<String> following = Optional.of(next).filter(name -> !name.isEmpty());
-        return new RunbookEnd(id, id, Optional.empty(), Optional.of(tone), following, Optional.empty());
+        return new RunbookEnd(id, id, Optional.of(tone), following, Optional.empty());
     }
 
     private static RunFacts run(String runbook, String node, String end) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.web.history.RunState;
+import io.quiesce.run.row.RunState;
 import io.quiesce.web.search.RunQuery.Order;
 import java.time.Instant;
 import java.time.ZoneId;

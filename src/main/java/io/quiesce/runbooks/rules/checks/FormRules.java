@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.forms.Form;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
@@ -144,8 +145,10 @@ public final class FormRules {
         return violations;
     }
 
-    private static Stream<ParsedForm.SubmittedField> decisions(ParsedForm form) {
-        return form.answers().stream().filter(answer -> answer.variable().equals("decision") && !answer.isPart());
+    private static Stream<Form.Part> decisions(ParsedForm form) {
+        return form.form()
+                .submitted()
+                .filter(answer -> answer.variable().equals("decision") && answer.isWholeVariable());
     }
 
     /** Whether the form has a field for the decision, and no person could ever use it. */
@@ -154,8 +157,8 @@ public final class FormRules {
                 && decisions(form).allMatch(decision -> {
                     // a read-only field still submits its default, which is enough if there is no other choice
                     boolean isPreset = choices.equals(
-                            List.of(decision.field().path("defaultValue").asText()));
-                    return Stream.concat(decision.groups().stream(), Stream.of(decision.field()))
+                            List.of(decision.json().path("defaultValue").asText()));
+                    return decision.withGroups()
                             .anyMatch(part -> FeelRules.isAlwaysTrue(
                                             part.path("conditional").path("hide"), contents.budget())
                                     || (!isPreset && FeelRules.isAlwaysTrue(part.path("readonly"), contents.budget())));
@@ -164,8 +167,7 @@ public final class FormRules {
 
     /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
     private static Optional<Violation> optionMisfit(FormUse use, ParsedForm form, List<String> choices) {
-        List<JsonNode> decisions =
-                decisions(form).map(ParsedForm.SubmittedField::field).toList();
+        List<JsonNode> decisions = decisions(form).map(Form.Part::json).toList();
         if (decisions.stream().anyMatch(field -> field.has("valuesKey") || field.has("valuesExpression"))) {
             return Optional.empty();
         }

@@ -81,7 +81,7 @@ public record Contents(
 
     public Optional<ParsedForm> form(@Nullable String id) {
         Optional<ParsedForm> form = Optional.ofNullable(read.forms().get(String.valueOf(id)));
-        form.ifPresent(found -> budget().spend(4L * found.answers().size()));
+        form.ifPresent(found -> budget().spend(4L * found.form().size()));
         return form;
     }
 

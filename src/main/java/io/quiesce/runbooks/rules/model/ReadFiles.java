@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.forms.Form;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -169,7 +170,7 @@ public final class ReadFiles {
             if (id.isEmpty()) {
                 violations.add(FileSentences.formWithoutId(file));
             } else {
-                forms.put(id, ParsedForm.of(file, id, schema));
+                forms.put(id, new ParsedForm(file, id, new Form(schema)));
             }
         } catch (JsonProcessingException broken) {
             violations.add(FileSentences.noForm(file, broken));

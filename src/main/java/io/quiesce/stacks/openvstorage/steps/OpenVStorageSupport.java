@@ -119,7 +119,7 @@ public final class OpenVStorageSupport implements StackSupport {
 
     @Override
     public Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
-        return gate.getObject().owed(context, going);
+        return gate.getObject().findUnmetPrecondition(context, going);
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class OpenVStorageSupport implements StackSupport {
 
     @Override
     public Optional<Failure> checkRebootPreconditions(StepContext context, Collection<Target> going) {
-        return rebootGate.getObject().owed(context, going);
+        return rebootGate.getObject().findUnmetPrecondition(context, going);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.health;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
 import io.quiesce.inventory.VPool;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
@@ -48,12 +49,19 @@ final class ClusterExaminer {
             controllers.remember(cluster.name(), context.runner());
         }
         healthRecords.change(runId, record -> record.begunAt(context.now()));
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        ClusterAnswers current = new ClusterAnswers(
-                cluster,
-                context.fanOut()
-                        .over(OpenVStorage.targets(cluster), target -> examiner.probe(target, cluster.vpools())));
         HealthRecord earlier = healthRecords.of(runId);
+        if (earlier.queues().isEmpty()) {
+            // the masters usually run the brokers, so the other nodes are visited only once
+            List<String> masters =
+                    cluster.nodes(OpenVStorage.MASTER).stream().map(Node::name).toList();
+            Optional<QueueSample> first = probe(cluster, Target.listOf(cluster.name(), masters), context)
+                    .queues();
+            if (first.isPresent()) {
+                healthRecords.change(runId, record -> record.withQueues(first, context.now()));
+                return Optional.empty();
+            }
+        }
+        ClusterAnswers current = probe(cluster, OpenVStorage.targets(cluster), context);
         Instant now = context.now();
         healthRecords.change(runId, record -> record.withQueues(current.queues(), context.now()));
         if (earlier.queues().isEmpty()) {
@@ -61,6 +69,12 @@ final class ClusterExaminer {
         }
         Duration apart = Duration.between(earlier.queuesAt().orElse(now), now);
         return Optional.of(withFirstSample(current, earlier.queues().get(), apart));
+    }
+
+    private static ClusterAnswers probe(Cluster cluster, List<Target> nodes, StepContext context) {
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        return new ClusterAnswers(
+                cluster, context.fanOut().over(nodes, target -> examiner.probe(target, cluster.vpools())));
     }
 
     /** The current sample of the queues becomes the second one. */

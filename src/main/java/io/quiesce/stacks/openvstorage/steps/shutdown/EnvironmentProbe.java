@@ -19,6 +19,7 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
@@ -65,6 +66,25 @@ final class EnvironmentProbe {
                 provedOff(visits, context));
     }
 
+    /** Lists only the volumes, for a wait that polls. */
+    VolumeSample listVolumes(Cluster cluster, StepContext context) {
+        Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
+        context.fanOut()
+                .over(OpenVStorage.targets(cluster), target -> new NodeExaminer(context.runner(), context.clock())
+                        .basics(target, cluster.vpools())
+                        .asOptional()
+                        .flatMap(node -> volumes(cluster, target, node.facts(), context.runner())))
+                .forEach((target, report) -> report.ifPresent(reading -> reports.put(target, reading)));
+        return Flush.sample(reports);
+    }
+
+    private static Optional<Reading<VolumeReport>> volumes(
+            Cluster cluster, Target target, NodeFacts facts, CommandRunner runner) {
+        List<VPoolAccess> pools =
+                Flush.accessesByNode(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
+        return readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools));
+    }
+
     /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
     private Set<Target> provedOff(Map<Target, SurveyReadings> visits, StepContext context) {
         Set<Target> silent = visits.entrySet().stream()
@@ -88,13 +108,11 @@ final class EnvironmentProbe {
             return new SurveyReadings(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
         NodeFacts facts = read.value().facts();
-        List<VPoolAccess> pools =
-                Flush.accessesByNode(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
         boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
         return new SurveyReadings(
                 node,
                 readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
-                readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)),
+                volumes(cluster, target, facts, runner),
                 readIf(facts.isMaster(), () -> new Arakoon(runner).members(target, facts)),
                 readIf(facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
     }

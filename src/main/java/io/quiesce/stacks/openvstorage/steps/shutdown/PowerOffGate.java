@@ -43,10 +43,10 @@ public final class PowerOffGate {
     }
 
     /** @param isOnItsWay whether the debt may clear by waiting */
-    record Owed(Failure failure, boolean isOnItsWay) {}
+    record UnmetPrecondition(Failure failure, boolean isOnItsWay) {}
 
     /** Returns the first debt; empty if the nodes may be powered off. */
-    Optional<Owed> owed(StepContext context, ShutdownPlan plan, Set<String> going) {
+    Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
         PowerOffPreconditions debts = preconditions(context.runId(), plan);
         BeforePowerOff seen = look.before(going, debts, context);
         List<MachineToStop> writers = debts.unexcused(seen.guests()).asPlanned();
@@ -54,7 +54,7 @@ public final class PowerOffGate {
             records.change(
                     context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlush.DUE));
         }
-        return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
+        return debts.first(seen).map(failure -> new UnmetPrecondition(failure, debts.isOnItsWay(seen)));
     }
 
     PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
@@ -67,14 +67,14 @@ public final class PowerOffGate {
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
-    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+    public Optional<Failure> findUnmetPrecondition(StepContext context, Collection<Target> going) {
 
         if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
         if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed) {
-            return owed(context, surveyed.plan(), nodes).map(Owed::failure);
+            return findUnmetPrecondition(context, surveyed.plan(), nodes).map(UnmetPrecondition::failure);
         }
         String text =
                 "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";

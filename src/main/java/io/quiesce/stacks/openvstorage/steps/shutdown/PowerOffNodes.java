@@ -10,7 +10,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.Owed;
+import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.UnmetPrecondition;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
@@ -101,9 +101,9 @@ final class PowerOffNodes implements Step {
         if (draining.isPresent()) {
             return draining.get();
         }
-        Optional<Owed> owed = gate.owed(context, plan, going);
+        Optional<UnmetPrecondition> owed = gate.findUnmetPrecondition(context, plan, going);
         Duration waited = context.waited();
-        if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
+        if (owed.filter(UnmetPrecondition::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
             return Outcome.again(PowerWait.pauseUntilOff(waited));
         }
         if (owed.isPresent()) {

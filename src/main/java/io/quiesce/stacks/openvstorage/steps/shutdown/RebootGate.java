@@ -57,7 +57,7 @@ public final class RebootGate {
         this.secondDrain = secondDrain;
     }
 
-    /** See {@link SecondDrain}. Does nothing for nodes that {@link #owed} refuses anyway. */
+    /** See {@link SecondDrain}. Does nothing for nodes that {@link #findUnmetPrecondition} refuses anyway. */
     public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
         List<String> nodes = going.stream().map(Target::node).toList();
         return context.cluster().stack().equals(OpenVStorage.STACK)
@@ -69,7 +69,7 @@ public final class RebootGate {
     }
 
     /** Returns empty if the nodes may go, or belong to another stack. */
-    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+    public Optional<Failure> findUnmetPrecondition(StepContext context, Collection<Target> going) {
         if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
             return Optional.empty();
         }
@@ -77,7 +77,7 @@ public final class RebootGate {
         if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed
                 && nodes.equals(List.of(surveyed.plan().server()))) {
             return skippedDrain(context.runId(), nodes.get(0))
-                    .or(() -> owed(context, surveyed.plan()))
+                    .or(() -> findUnmetPrecondition(context, surveyed.plan()))
                     .map(failure -> failure.onNodes(nodes).skippedBy(SKIPPING));
         }
         String text = "Only the one node of the plan is flushed, and known to be spare. Reboot each node by a run of "
@@ -86,9 +86,9 @@ public final class RebootGate {
                 Failure.of(NO_FLUSH_PLANNED, STEP, text).onNodes(nodes).skippedBy("These nodes are not rebooted."));
     }
 
-    private Optional<Failure> owed(StepContext context, ShutdownPlan plan) {
-        return powerOff.owed(context, plan, Set.of(plan.server()))
-                .map(PowerOffGate.Owed::failure)
+    private Optional<Failure> findUnmetPrecondition(StepContext context, ShutdownPlan plan) {
+        return powerOff.findUnmetPrecondition(context, plan, Set.of(plan.server()))
+                .map(PowerOffGate.UnmetPrecondition::failure)
                 .or(() -> earlyFlush(context.runId()));
     }
 

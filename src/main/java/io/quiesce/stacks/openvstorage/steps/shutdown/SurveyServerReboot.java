@@ -14,6 +14,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.machines.SeriesReadings;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import java.util.List;
@@ -37,12 +38,15 @@ final class SurveyServerReboot implements PlanSurvey {
     private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
+    private final SeriesReadings shared;
 
-    SurveyServerReboot(EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes) {
+    SurveyServerReboot(
+            EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes, SeriesReadings shared) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
+        this.shared = shared;
     }
 
     @Override
@@ -53,8 +57,7 @@ final class SurveyServerReboot implements PlanSurvey {
     @Override
     public Outcome run(StepContext context) {
         Target node = new Target(context.cluster().name(), context.lease().setting("node"));
-        Survey survey = probe.survey(context.cluster(), context);
-        changes.closeUndone(context, survey);
+        Survey survey = shared.of(context).get(Survey.class, () -> survey(context));
         List<String> stopped = changes.stoppedGuests(node.cluster()).stream()
                 .filter(guest -> guest.node().equals(node.node()))
                 .map(MachineToStart::name)
@@ -71,5 +74,12 @@ final class SurveyServerReboot implements PlanSurvey {
         ShownPlan shown =
                 plans.keep(context.runId(), plan, this, ShutdownWording.ofReboot(context.lease(), plan, reboot));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** Only a fresh survey may close changes. */
+    private Survey survey(StepContext context) {
+        Survey survey = probe.survey(context.cluster(), context);
+        changes.closeUndone(context, survey);
+        return survey;
     }
 }

@@ -67,7 +67,7 @@ final class WaitUntilAsBefore implements Step {
         if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
-        VolumeSample now = probe.survey(context.cluster(), context).volumeSample();
+        VolumeSample now = probe.listVolumes(context.cluster(), context);
         List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
         List<String> lost = Dtl.lost(now, hadLog(context, before));
         boolean asBefore = behind.isEmpty() && lost.isEmpty();

@@ -1,4 +1,4 @@
-package io.quiesce.web.search;
+package io.quiesce.run.row;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Picks those of a cluster's ended runs that can determine its state: the {@value #LATEST} latest, and the latest of each
  * kind. So the list does not grow with the history.
  */
-final class StateCandidates {
+public final class StateCandidates {
 
     static final int LATEST = 21;
 
     /** @param end null if the run was deleted */
-    record Kind(String place, String runbook, @Nullable String end) {}
+    public record Kind(String place, String runbook, @Nullable String end) {}
 
     private record Candidate(String id, boolean latestOfKind) {}
 
@@ -25,14 +25,14 @@ final class StateCandidates {
     private final List<Candidate> candidates = new ArrayList<>();
 
     /** A run without a plan counts only as the latest of its kind, or regular health checks would push out all others. */
-    void addOlder(String id, Kind kind, boolean hasPlan) {
+    public void addOlder(String id, Kind kind, boolean hasPlan) {
         boolean latestOfKind = seen.add(kind);
         if (latestOfKind || (hasPlan && candidates.size() < LATEST)) {
             candidates.add(new Candidate(id, latestOfKind));
         }
     }
 
-    Stream<String> ids() {
+    public Stream<String> ids() {
         return candidates.stream().map(Candidate::id);
     }
 
@@ -42,7 +42,7 @@ final class StateCandidates {
      *
      * @param idle the runs that only read, and whose plan was not approved
      */
-    List<String> ranked(int recent, Set<String> idle) {
+    public List<String> ranked(int recent, Set<String> idle) {
         List<String> ranked = new ArrayList<>();
         List<Candidate> idleLast = new ArrayList<>(candidates);
         idleLast.sort(Comparator.comparing(run -> idle.contains(run.id())));

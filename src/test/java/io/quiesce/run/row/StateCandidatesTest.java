@@ -1,8 +1,8 @@
-package io.quiesce.web.search;
+package io.quiesce.run.row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.web.search.StateCandidates.Kind;
+import io.quiesce.run.row.StateCandidates.Kind;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

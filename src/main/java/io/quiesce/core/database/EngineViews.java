@@ -1,0 +1,42 @@
+package io.quiesce.core.database;
+
+/**
+ * Subqueries over the engine's tables, for joins with our own. Other classes use these and name no such table,
+ * so a change of Camunda's schema is met here. The engine's query API cannot join, and hides what the caller may not see.
+ */
+public final class EngineViews {
+
+    /** The runs that the engine still has. */
+    public static final String ACTIVE_RUNS = "(select ID_ as run from ACT_RU_EXECUTION where ID_ = ROOT_PROC_INST_ID_)";
+
+    /** The versions of all processes. The engine's own query parses the diagram of each result. */
+    public static final String DEFINITIONS =
+            """
+            (select P.ID_ as id, P.KEY_ as process, P.NAME_ as name, P.VERSION_ as version, P.DEPLOYMENT_ID_ as deployment,
+                P.STARTABLE_ as is_startable, P.TENANT_ID_ as tenant
+            from ACT_RE_PROCDEF P)""";
+
+    /** The open user tasks of runs. */
+    public static final String TASKS =
+            """
+            (select T.ID_ as id, E.ROOT_PROC_INST_ID_ as run, T.TASK_DEF_KEY_ as element, T.ASSIGNEE_ as assignee,
+                coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name, T.CREATE_TIME_ as since
+            from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_)""";
+
+    /** Who may answer a task. Each row has either a group or a user. */
+    public static final String CANDIDATES =
+            """
+            (select TASK_ID_ as task, GROUP_ID_ as group_id, USER_ID_ as user_id
+            from ACT_RU_IDENTITYLINK where TYPE_ = 'candidate')""";
+
+    /** The open incidents, without the copies that the engine makes for each calling process. */
+    public static final String INCIDENTS =
+            """
+            (select I.ID_ as id, E.ROOT_PROC_INST_ID_ as run, I.PROC_DEF_ID_ as definition_id, I.INCIDENT_TYPE_ as kind,
+                coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, '') as element, coalesce(I.INCIDENT_MSG_, '') as message,
+                I.INCIDENT_TIMESTAMP_ as since
+            from ACT_RU_INCIDENT I left join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
+            where I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)""";
+
+    private EngineViews() {}
+}

@@ -1,0 +1,58 @@
+package io.quiesce.run.row;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of the table {@code run}.
+ *
+ * @param place the business key: the cluster, or cluster and node with a slash between
+ * @param node empty if the run is about the whole cluster
+ * @param outcome the id of the end event that the run reached, or null
+ * @param ending the name of that event, or the reason for the deletion; null while the run is active
+ */
+public record RunRow(
+        String id,
+        String definitionId,
+        String runbook,
+        @Nullable String place,
+        String cluster,
+        String node,
+        @Nullable String person,
+        String reason,
+        RunState state,
+        @Nullable String outcome,
+        @Nullable String ending,
+        Instant startedAt,
+        @Nullable Instant endedAt) {
+
+    /** The outcome of an aborted run whose diagram has no abort handler. */
+    public static final String ABORTED = "Aborted";
+
+    /** Returns the cluster's part of a business key. */
+    public static String clusterOf(String place) {
+        int slash = place.indexOf('/');
+        return slash < 0 ? place : place.substring(0, slash);
+    }
+
+    static RunRow read(ResultSet row, int index) throws SQLException {
+        OffsetDateTime ended = row.getObject("ended_at", OffsetDateTime.class);
+        return new RunRow(
+                row.getString("id"),
+                row.getString("definition_id"),
+                row.getString("runbook"),
+                row.getString("place"),
+                row.getString("cluster"),
+                row.getString("node"),
+                row.getString("person"),
+                row.getString("reason"),
+                RunState.valueOf(row.getString("state")),
+                row.getString("outcome"),
+                row.getString("ending"),
+                row.getObject("started_at", OffsetDateTime.class).toInstant(),
+                ended == null ? null : ended.toInstant());
+    }
+}

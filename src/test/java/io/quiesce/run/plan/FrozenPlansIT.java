@@ -1,0 +1,59 @@
+package io.quiesce.run.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.facts.Surveyed;
+import io.quiesce.scenario.engines.LeftBehind;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.steps.children.SeriesPlan;
+import io.quiesce.steps.survey.SurveyedDiagram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The plans that the three releases really stored keep their fingerprints. */
+class FrozenPlansIT {
+
+    @ParameterizedTest
+    @CsvSource({
+        LeftBehind.FORMAT_1 + ", NO_ROWS",
+        LeftBehind.FORMAT_2 + ", CHANGES_ONLY",
+        LeftBehind.FORMAT_3 + ", EVERY_COMMAND"
+    })
+    void eachPlanHasTheFingerprintThatWasStoredWithIt(
+            String archive, PlanDocument.Format format, @TempDir Path directory) throws IOException {
+        Files.createDirectory(directory.resolve("lab"));
+        LeftBehind.putInto(directory, archive);
+        JdbcClient jdbc =
+                JdbcClient.create(new DriverManagerDataSource("jdbc:h2:" + directory.resolve("db"), "sa", ""));
+
+        List<Map.Entry<String, String>> plans = jdbc.sql("select hash, body, cluster from plan")
+                .query((row, index) -> {
+                    PlanDocument plan = PlanDocument.parse(row.getString("body"));
+                    assertThat(plan.format()).isEqualTo(format);
+                    return Map.entry(row.getString("hash"), plan.fingerprint(typeOf(row.getString("cluster"), plan)));
+                })
+                .list();
+
+        assertThat(plans).hasSizeGreaterThan(3).allSatisfy(plan -> assertThat(plan.getValue())
+                .isEqualTo(plan.getKey()));
+    }
+
+    private static Class<? extends Surveyed> typeOf(String cluster, PlanDocument plan) {
+        if (plan.text().contains("\"turns\"")) {
+            return SeriesPlan.class;
+        }
+        if (cluster.startsWith("ovs-")) {
+            return SurveyedShutdown.class;
+        }
+        return cluster.startsWith("vx-") ? SurveyedLeave.class : SurveyedDiagram.class;
+    }
+}

@@ -1,0 +1,13 @@
+package io.quiesce.scenario.engines;
+
+import io.quiesce.Part;
+import org.junit.jupiter.api.Tag;
+
+/** The runs of commit 78f94f8c. */
+@Tag(Part.UPGRADE)
+class UpgradeFromFormat3IT extends RunsInFlight {
+
+    UpgradeFromFormat3IT() {
+        super(LeftBehind.FORMAT_3);
+    }
+}
