@@ -81,6 +81,22 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-jersey</artifactId>
+        <version>${project.parent.version}</version>
+        <exclusions>
+          <!-- nothing uses Bean Validation, and Spring would load 450 of its classes at each start -->
+          <exclusion>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-validation</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.glassfish.jersey.ext</groupId>
+            <artifactId>jersey-bean-validation</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>org.camunda.bpm</groupId>
         <artifactId>camunda-bom</artifactId>
         <version>${camunda.version}</version>
@@ -123,7 +139,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- The jar's launcher searches the libraries in this order for each class, so those of the commands come first. -->
+    <!-- The jar's launcher searches the libraries in this order for each class, so those of the commands come first, then the large ones. -->
     <!-- the command line: parsing, help and Bash completion from one description -->
     <dependency>
       <groupId>info.picocli</groupId>
@@ -137,6 +153,14 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
     </dependency>
 
     <!-- the engine, Tasklist and Cockpit, REST -->
@@ -202,14 +226,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
     </dependency>
     <!-- several engines may share a PostgreSQL; Flyway keeps what it knows of one apart -->
     <dependency>

@@ -1,8 +1,7 @@
 /**
  * Who may do what: logins, the groups and their rights.
  *
- * <p>It sends no command, and its only tables are
- * those of tokens and single sign-on.
+ * <p>It sends no command, and its only tables are those of tokens and single sign-on.
  *
  * <ul>
  *   <li>People and groups live in Camunda. Tasklist, the REST interface and our own pages apply the same rights.

@@ -1,9 +1,8 @@
 /**
  * Deploys runbooks to the engine, and adds the behaviour that every diagram has without drawing it.
  *
- * <p>The package knows the engine, JDBC, {@code execution}, {@code lease}, {@code transcript}, {@code plan} and
- * {@code inventory}. It does the same for every diagram, so it knows no step. {@link RunbookParseListener} lists
- * what it adds to a diagram.
+ * <p>The package does the same for every diagram, so it knows no step. {@link RunbookParseListener} lists what it adds
+ * to a diagram.
  *
  * <p>How people work with tasks, through any interface:
  *

@@ -3,9 +3,8 @@
  *
  * <p>Each service task is one small class: it reads its inputs, calls one verb and translates the outcome. Its
  * {@link io.quiesce.run.step.StepContext} has what most steps need, so it injects only what is its own. The
- * class, the bean and the label in the diagram have the same words. The package knows {@code command}, {@code hosts},
- * {@code inventory}, {@code lease}, {@code plan}, {@code power}, {@code runbooks}, {@code transcript} and
- * {@code execution}. It knows no stack: each stack provides a {@code StackSupport}.
+ * class, the bean and the label in the diagram have the same words. The package knows no stack: each stack
+ * provides a {@code StackSupport}.
  *
  * <p>What a step may trust:
  *

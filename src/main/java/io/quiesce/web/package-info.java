@@ -1,9 +1,8 @@
 /**
  * The pages of runs and their API: where a run is, what it did, and what people decided.
  *
- * <p>It must not be able to send a command. It acts
- * on request, for example to answer a question, to start, abort or retry a run, or to release a cluster. On its own it
- * only removes runs that are older than a setting allows.
+ * <p>It must not be able to send a command. It acts on request, for example to answer a question, to start, abort or
+ * retry a run, or to release a cluster. On its own it only removes runs that are older than a setting allows.
  *
  * <ul>
  *   <li>A live page shows what the database says, not what this engine does. Another engine may work on the run.

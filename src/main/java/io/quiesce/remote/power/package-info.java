@@ -2,7 +2,7 @@
  * Switches nodes on and off through their power controls, and reads whether a node has power. The network alone cannot
  * tell: a host that hangs may look like a host that is off.
  *
- * <p>The controls are Redfish, IPMI through {@code ipmitool}, and wake-on-LAN. It does not know SSH: the package {@code start} supplies {@link ManagementHosts}.
+ * <p>The controls are Redfish, IPMI through {@code ipmitool}, and wake-on-LAN. It does not know SSH: the package {@code app.start} supplies {@link ManagementHosts}.
  *
  * <ul>
  *   <li>A request to a power control is a command with a line in the transcript, but no shell runs it.

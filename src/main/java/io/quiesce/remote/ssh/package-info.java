@@ -2,7 +2,7 @@
  * Runs commands on hosts over SSH: sessions, host keys, reads attached to their connection, and detached acts.
  *
  * <p>It must not know Camunda, the
- * database or the web. Only {@code start} may know this package: other callers could send a command without a line in
+ * database or the web. Only {@code app.start} may know this package: other callers could send a command without a line in
  * the transcript. A host's output goes to the caller, never into the log.
  *
  * <ul>

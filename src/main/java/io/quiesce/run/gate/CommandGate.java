@@ -17,26 +17,27 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * The one way from a step to a node. Each command passes these checks, in this order:
+ * The one way from a step to a node. A change passes these checks, in this order:
  *
  * <ol>
  *   <li><b>Read-only run.</b> A plan-only run or a status run sends no change.
- *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it.
- *   <li><b>Release.</b> A cluster that needs a second person gets nothing from an edited runbook that nobody has
- *       released, and no change from an edited one without an approval.
+ *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it. A runbook without one needs no
+ *       approval, unless the next check refuses it.
+ *   <li><b>Release.</b> A cluster that needs a second person gets nothing from an edited runbook until a second person
+ *       has released that version, and no change from an edited one that has no approval.
  *   <li><b>Plan.</b> The approved plan is unaltered and has the command; see {@link PlanCheck}.
  *   <li><b>Machine.</b> No patch runs on the node, it is the approved machine, no other run holds it, and it has not
  *       rebooted unexpectedly.
  * </ol>
  *
- * <p>The clean-up removes only what its run has made, and must work whatever has become of the plan or the release. So
- * it skips the checks 2 to 4. Ending a run's own processes and removing their job directories needs no check.
- * Thread-safe.
+ * <p>A read-only command skips the first two checks. The clean-up skips the checks 2 to 4: it removes only what its run
+ * has made, and must work whatever has become of the plan. The runner's {@code stop} and {@code forget} are not checked.
+ * They only end the run's own processes and remove their job directories. Thread-safe.
  */
 @Component
 public final class CommandGate {
 
-    /** These steps send no line of an editor's. The last one only reads. */
+    /** These steps are written in Java, and a diagram cannot give them a command. */
     private static final Set<String> CLEAN_UP = Set.of("cleanUpRun", "cleanUpDeletedRun", "reportNodeStates");
 
     private final ReadOnlyRuns readOnlyRuns;
@@ -95,12 +96,14 @@ public final class CommandGate {
         return command.kind().isAct() || Power.isChange(command);
     }
 
-    /** The threads of a step's nodes share it. What holds for the whole step is asked once for reads and once for changes. */
+    private record Use(String cluster, boolean isChange) {}
+
+    /** One call of a step, shared by the threads of its nodes. What holds for the whole call is asked once for each use. */
     private final class Round {
 
         private final StepContext context;
         private final String bean;
-        private final Map<Boolean, PlanCheck.Pass> passes = new HashMap<>();
+        private final Map<Use, PlanCheck.Pass> passes = new HashMap<>();
 
         Round(StepContext context, String bean) {
             this.context = context;
@@ -108,13 +111,14 @@ public final class CommandGate {
         }
 
         synchronized void check(Target target, Command command) {
-            passes.computeIfAbsent(isChange(command), isChange -> admit(target.cluster(), isChange))
+            passes.computeIfAbsent(
+                            new Use(target.cluster(), isChange(command)), use -> admit(use.cluster(), use.isChange()))
                     .require(target, command);
         }
 
         private PlanCheck.Pass admit(String cluster, boolean isChange) {
             if (isChange) {
-                requireLockedRun();
+                refuseIfReadOnlyRun();
             }
             if (CLEAN_UP.contains(bean)) {
                 return PlanCheck.Pass.ANYTHING;
@@ -126,7 +130,7 @@ public final class CommandGate {
             return isChange ? planCheck.passForChanges(context, bean) : planCheck.passForReads(context, bean);
         }
 
-        private void requireLockedRun() {
+        private void refuseIfReadOnlyRun() {
             readOnlyRuns.of(context.runId()).ifPresent(run -> {
                 String why = "The step %s would change a host, but this run is read-only. The change was not sent."
                         .formatted(context.step());
@@ -140,7 +144,7 @@ public final class CommandGate {
             if (plans.approvers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
                 return;
             }
-            // without a plan, the answer to the editor's own question is all the approval there is
+            // a diagram may ask for approval without making a plan; that one answer then admits all later changes
             if (runbooks.hasPlan(runId)
                     || decisions
                             .latest(runId, decision -> decision.is("approve"))

@@ -27,13 +27,15 @@ import org.springframework.stereotype.Component;
  * because whoever completes a task can write process variables. Thread-safe.
  *
  * <ul>
- *   <li>A <b>drawn step</b> must have the inputs that were approved. Each of its changes must match a row by node, line
- *       and script digest; see {@link RowMatch}.
- *   <li>A <b>step in Java</b> builds its own lines. The plan must have the step, and the node for that step.
- *   <li>A <b>read-only command</b> passes until the approval, since the plan lists it as run already. Afterwards a drawn
- *       step must have the approved inputs. Lines are not compared, because steps add probes of their own.
- *   <li>A run <b>without a plan</b> has nothing to compare. {@link CommandGate} decides whether it needs one.
- *   <li>The plan of an <b>earlier release</b> keeps the {@link EarlierComparison}.
+ *   <li>A <b>drawn step</b> takes its command or nodes from the diagram. It must have the inputs that were approved, and
+ *       each change must match a row; see {@link RowMatch}.
+ *   <li>A <b>step in Java</b> builds its own lines. The plan must have the step, and the node for that step. This holds
+ *       only once the plan is approved; before that, {@link CommandGate} alone decides.
+ *   <li>A <b>read-only command</b> is never compared by its line, because steps add probes of their own. Once the plan is
+ *       approved, a drawn step that reads must have the approved inputs.
+ *   <li>A run that has <b>no plan</b>, or none yet, has nothing to compare. {@link CommandGate} alone decides.
+ *   <li>A plan made by an <b>earlier version</b> of Quiesce has no permits. Its drawn steps keep the {@link
+ *       EarlierComparison}, and its steps in Java check the plan themselves. A plan without any rows is not compared.
  * </ul>
  */
 @Component
@@ -81,7 +83,7 @@ public final class PlanCheck implements ApprovedPlans {
         return requireApproved(plans.of(runId).orElseThrow(PlanCheck::notApproved), type);
     }
 
-    /** Like {@link #requireApproved(String)}, for a step that runs of format 1 reach too. Their plans do not name their type. */
+    /** Like {@link #requireApproved(String)}, for a step that also gets the oldest plans, which do not name their type. */
     public Surveyed requireApprovedOfAnyType(String runId, Class<? extends Surveyed> ifUnnamed) {
         StoredPlan plan = plans.of(runId).orElseThrow(PlanCheck::noPlan);
         return plan.survey() == null ? requireApproved(plan, ifUnnamed) : requireApproved(plan);
@@ -97,7 +99,7 @@ public final class PlanCheck implements ApprovedPlans {
     }
 
     Pass passForReads(StepContext context, String bean) {
-        if (SharedSteps.isListed(bean)) {
+        if (SharedSteps.isDrawnStep(bean)) {
             plans.of(context.runId())
                     .filter(plan -> plan.approvedBy() != null
                             && plan.document().format().compareTo(Format.EVERY_COMMAND) >= 0)
@@ -109,7 +111,7 @@ public final class PlanCheck implements ApprovedPlans {
     Pass passForChanges(StepContext context, String bean) {
         return plans.of(context.runId())
                 .filter(plan -> plan.document().format() != Format.NO_ROWS)
-                .map(plan -> SharedSteps.isListed(bean)
+                .map(plan -> SharedSteps.isDrawnStep(bean)
                         ? passOfDrawnStep(plan, context, bean)
                         : passOfJavaStep(plan, context, bean))
                 .orElse(Pass.ANYTHING);
@@ -134,7 +136,7 @@ public final class PlanCheck implements ApprovedPlans {
         return (target, command) -> {
             requireClusterOfRun(context, target);
             if (rows.stream().noneMatch(row -> RowMatch.permits(row, target.node(), command))
-                    && !onlyCollects(context, target, command)) {
+                    && !wasSentBefore(context, target, command)) {
                 throw notInPlan("%s, on %s".formatted(command.byUser() ? command.line() : command.id(), target.node()));
             }
         };
@@ -161,8 +163,8 @@ public final class PlanCheck implements ApprovedPlans {
         }
     }
 
-    /** A retry follows the change of an earlier try by that change's full id, which has passed the gate and starts nothing again. */
-    private boolean onlyCollects(StepContext context, Target target, Command command) {
+    /** A retry sends an earlier change again under the same id, to get its result. A node starts each id only once. */
+    private boolean wasSentBefore(StepContext context, Target target, Command command) {
         return transcript.hasSent(context.runId(), target, command);
     }
 

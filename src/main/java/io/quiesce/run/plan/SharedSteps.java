@@ -35,7 +35,7 @@ public final class SharedSteps {
     private SharedSteps() {}
 
     /** Whether the step with this bean name gets rows in the plan. */
-    public static boolean isListed(String bean) {
+    public static boolean isDrawnStep(String bean) {
         return LISTED.contains(bean);
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.dmn.feel.impl.FeelEngine;
 import org.camunda.bpm.dmn.feel.impl.scala.ScalaFeelEngineFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Reads what forms show and ask. Thread-safe. */
 public final class FormReader {
@@ -26,16 +27,18 @@ public final class FormReader {
     private static final Set<String> DECORATIONS =
             Set.of("separator", "spacer", "button", "image", "iframe", "expression");
 
-    private final FeelEngine engine = new ScalaFeelEngineFactory().createInstance();
+    /** Made at the first use, since it would slow the start. */
+    private final SingletonSupplier<FeelEngine> engine =
+            SingletonSupplier.of(() -> new ScalaFeelEngineFactory().createInstance());
 
     /** Reads a form and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
     public AskedForm read(Form form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine, values), true).of(form);
+        return new FormPass(new Feel(engine.obtain(), values), true).of(form);
     }
 
     /** Reads a start form, in which {@code decision} and {@code comment} are fields like any other. */
     public AskedForm readStart(Form form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine, values), false).of(form);
+        return new FormPass(new Feel(engine.obtain(), values), false).of(form);
     }
 
     /** One form while it is read. */

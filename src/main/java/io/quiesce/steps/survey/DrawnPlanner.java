@@ -74,12 +74,12 @@ public final class DrawnPlanner {
                     Finding.blocks(scope.lease().runbook(), DiagramCode.TOO_MANY_STEPS, DrawnRunbook.MAX_ACTS));
         }
         acts.forEach(planner::expectAnswer);
-        acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
+        acts.stream().filter(act -> SharedSteps.isDrawnStep(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
         Map<String, List<String>> javaSteps = new HashMap<>();
         acts.stream()
                 .map(DrawnAct::bean)
-                .filter(bean -> !SharedSteps.isListed(bean))
+                .filter(bean -> !SharedSteps.isDrawnStep(bean))
                 .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
         return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "");
     }

@@ -1,5 +1,5 @@
 /**
- * The controllers of the pages and of the API. They read and translate; the other packages of {@code runs} decide.
+ * The controllers of the pages and of the API. They read and translate; the other packages of {@code web} decide.
  */
 @NullMarked
 package io.quiesce.web.pages;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartBench {
 
     private static final int ROUNDS = 2;
-    private static final Duration SETTLING = Duration.ofSeconds(30);
+    private static final Duration SETTLING = Duration.ofSeconds(20);
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Path JAR = Path.of("target/quiesce.jar").toAbsolutePath();
     private static final Path PACKAGED = Path.of("target/deb/program").toAbsolutePath();
@@ -74,6 +74,10 @@ class StartBench {
             engine.awaitPort();
             keep.accept(READY, engine.sinceBegun());
             keep.accept(PROCESSOR, engine.onProcessor());
+        }
+        // without the optimising compiler, which works for minutes after a start
+        try (Forked engine = Forked.jar(jar, directory, "idle", List.of("--server.port=0"))) {
+            engine.awaitPort();
             Thread.sleep(SETTLING.toMillis());
             Duration busy = engine.onProcessor();
             Thread.sleep(IDLE.toMillis());

@@ -147,7 +147,7 @@ class StepDescriptionsTest {
     @MethodSource("steps")
     void readsWhatItSays(String bean) {
         Set<String> read = SOURCES.reads(reached(bean));
-        if (SharedSteps.isListed(bean)) {
+        if (SharedSteps.isDrawnStep(bean)) {
             CommandSpec.INPUTS.stream()
                     .filter(input -> isPartOfSpec(bean, input))
                     .forEach(read::add);
