@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,8 @@ class RequestFloodBench {
             flood(port, routes, 1, Instant.MIN);
             ShutdownBench.shutDown(port);
             new LabHosts(port).reset();
-            long before = heapMiB(engine);
+            Map<String, Long> objectsBefore = liveBytes(engine);
+            long before = mebibytes(objectsBefore);
             int logBefore = engine.output().length();
 
             Instant end = Instant.now().plus(FLOOD);
@@ -80,7 +82,8 @@ class RequestFloodBench {
             ShutdownBench.shutDown(port);
             Duration took = Duration.between(begun, Instant.now());
             clients.forEach(CompletableFuture::join);
-            long after = heapMiB(engine);
+            Map<String, Long> objects = liveBytes(engine);
+            long after = mebibytes(objects);
 
             System.out.printf(
                     "%n%d routes; answers by status, 0 for none: %s%nthe shutdown took %d s; heap %d MiB before, %d MiB after; the log grew by %d bytes%n",
@@ -90,6 +93,10 @@ class RequestFloodBench {
                     before,
                     after,
                     engine.output().length() - logBefore);
+            objectsBefore.forEach((type, bytes) -> objects.merge(type, -bytes, Long::sum));
+            objects.entrySet().stream()
+                    .filter(grown -> grown.getValue() > 500_000)
+                    .forEach(grown -> System.out.printf("%s grew by %d bytes%n", grown.getKey(), grown.getValue()));
             assertThat(engine.output()).doesNotContain("OutOfMemoryError");
             assertThat(after).isLessThan(before * 11 / 10);
         }
@@ -152,11 +159,18 @@ class RequestFloodBench {
                 .join();
     }
 
-    /** The histogram counts the live objects, after a full collection. */
-    private static long heapMiB(Forked engine) throws IOException {
+    /** Returns the bytes of the live objects by their class, after a full collection. */
+    private static Map<String, Long> liveBytes(Forked engine) throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Process histogram = new ProcessBuilder(jcmd, Long.toString(engine.pid()), "GC.class_histogram").start();
         String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)) >> 20;
+        return Pattern.compile("\\d+: +\\d+ +(\\d+) +(\\S+)")
+                .matcher(text)
+                .results()
+                .collect(Collectors.toMap(line -> line.group(2), line -> Long.parseLong(line.group(1)), Long::sum));
+    }
+
+    private static long mebibytes(Map<String, Long> bytes) {
+        return bytes.values().stream().mapToLong(Long::longValue).sum() >> 20;
     }
 }
