@@ -55,12 +55,15 @@ class LentLocksTest {
         jdbc.sql("insert into lease values ('ceph', 'series', 'r', 'p', '', '{}', current_timestamp, 'held')")
                 .update();
         Flyway.configure().dataSource(database).load().migrate();
-        jdbc.sql("create table ACT_RU_EXECUTION (ID_ varchar(64))").update();
+        jdbc.sql("create table ACT_RU_EXECUTION (ID_ varchar(64), ROOT_PROC_INST_ID_ varchar(64))")
+                .update();
         active("series");
     }
 
     private Lease active(String runId) {
-        jdbc.sql("insert into ACT_RU_EXECUTION values (?)").param(runId).update();
+        jdbc.sql("insert into ACT_RU_EXECUTION values (?, ?)")
+                .params(runId, runId)
+                .update();
         return new Lease("ceph", runId, "r", "p", "", Map.of(), Instant.EPOCH);
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.scenario.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,9 +79,9 @@ class StartBench {
         // without the optimising compiler, which works for minutes after a start
         try (Forked engine = Forked.jar(jar, directory, "idle", List.of("--server.port=0"))) {
             engine.awaitPort();
-            Thread.sleep(SETTLING.toMillis());
+            leaveAlone(engine, SETTLING);
             Duration busy = engine.onProcessor();
-            Thread.sleep(IDLE.toMillis());
+            leaveAlone(engine, IDLE);
             keep.accept(IDLING, engine.onProcessor().minus(busy));
         }
         // the lab of the first start is only an inventory now
@@ -119,5 +120,9 @@ class StartBench {
                 .start();
         assertThat(java.waitFor()).as("%s", arguments).isZero();
         return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    private static void leaveAlone(Forked engine, Duration time) {
+        await().pollDelay(time).atMost(time.multipliedBy(2)).until(engine::isAlive);
     }
 }
