@@ -244,9 +244,9 @@ interface RunSearchCases extends TidyUpRuns {
         for (int number = 1; number < 1_050; number++) {
             jdbc().sql(
                             """
-                            insert into run (id, is_turn, definition_id, runbook, version, place, cluster, node, kind,
+                            insert into run (id, is_turn, definition_id, runbook, place, cluster, node, kind,
                                 routine, reason, state, started_at)
-                            select :id, is_turn, definition_id, runbook, version, place, cluster, node, kind,
+                            select :id, is_turn, definition_id, runbook, place, cluster, node, kind,
                                 routine, reason, state, started_at
                             from run where id = :run""")
                     .params(Map.of("id", "crowd" + number, "run", run))

@@ -1,5 +1,6 @@
 package io.quiesce.web.search;
 
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.record.transcript.Words;
 import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.web.evidence.Evidence;
@@ -38,7 +39,9 @@ final class RunConditions {
             add("p.runbook = ?", query.value("runbook"));
         }
         if (query.version() > 0) {
-            add("p.version = ?", query.version());
+            add(
+                    "p.definition_id in (select d.id from %s d where d.version = ?)".formatted(EngineViews.DEFINITIONS),
+                    query.version());
         }
         String person = query.value("person");
         if (!person.isEmpty()) {
