@@ -10,6 +10,8 @@ class SimulationSampleIT extends Simulation {
             "hosts/reboot/Task_PatchHosts-1/engine-dies/db-1",
             "hosts/reboot/Task_PatchHosts-1/command-stalls/db-1/skip/insist",
             "ovs/shutdown/Task_PowerOffNodes-3/application-starts/ovs-m1/skip",
+            "hosts/reboot/Task_HaltApplications-1/command-stalls/db-1/skip/skip/insist",
+            "ceph/stop/Task_SwitchOnHosts-1/hangs/ce-1/skip/insist",
             "hosts/seed/2",
             "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",
             "ceph/reboot/Task_StopOsds-1/power-fails/ce-1",

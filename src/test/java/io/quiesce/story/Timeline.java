@@ -118,6 +118,8 @@ public final class Timeline {
     }
 
     private boolean stepsAreBusy() {
+        // a thread may have a step that was cancelled, or whose time the column has rounded up
+        boolean wasInFlight = steps.isInFlight();
         List<String> states = jdbc.sql(
                         "select state from work where state in ('QUEUED', 'RUNNING', 'ENDED') and (state <> 'QUEUED' or due_at <= ?)")
                 .param(OffsetDateTime.now(clock))
@@ -127,7 +129,7 @@ public final class Timeline {
         if (!states.isEmpty() && (states.stream().allMatch("QUEUED"::equals) || !steps.isInFlight())) {
             steps.startWhatIsDue();
         }
-        return !states.isEmpty();
+        return wasInFlight || !states.isEmpty() || steps.isInFlight();
     }
 
     private boolean runNextJob() {

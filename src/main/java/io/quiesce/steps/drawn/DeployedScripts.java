@@ -5,13 +5,10 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Gives a step the scripts that were deployed with the runbook of its run. Thread-safe. */
@@ -52,9 +49,8 @@ public final class DeployedScripts {
     }
 
     private Map<String, String> environment(StepContext context) {
-        Set<String> names = new HashSet<>(skipped.of(context.runId()));
-        names.addAll(LeaveOut.of(context.lease()).names());
-        Map<String, String> variables = ScriptEnvironment.of(context.cluster(), context.runId(), names);
+        Map<String, String> variables =
+                ScriptEnvironment.of(context.cluster(), context.runId(), skipped.withLeftOut(context));
         if (battery.goesOn(context.runId())) {
             variables.put(ScriptEnvironment.GO_ON, "yes");
         }

@@ -8,9 +8,11 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.SkippedHosts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
@@ -24,9 +26,11 @@ public final class DrawnChanges {
     private static final String WHOLE_CLUSTER = "";
 
     private final OpenChanges changes;
+    private final SkippedHosts skipped;
 
-    DrawnChanges(OpenChanges changes) {
+    DrawnChanges(OpenChanges changes, SkippedHosts skipped) {
         this.changes = changes;
+        this.skipped = skipped;
     }
 
     void beforeSending(StepContext context, CommandOrder order, Collection<Target> targets) {
@@ -63,10 +67,13 @@ public final class DrawnChanges {
     private void clear(StepContext context, Predicate<String> isSeen) {
         List<String> phrases = ChangeProperties.clears(context);
         if (!phrases.isEmpty()) {
+            // a script succeeds although it has left these as they were
+            Set<String> leftAlone = skipped.withLeftOut(context);
             changes.closeIf(
                     context,
                     change -> change.is(OpenChange.DRAWN)
                             && phrases.contains(change.phrase())
+                            && !leftAlone.contains(change.node())
                             && isSeen.test(change.node()));
         }
     }

@@ -91,12 +91,15 @@ final class StillInEffect implements RunOver {
                                 "the command '%s' is still running".formatted(Excerpt.of(command.line(), MAX_LINE)))));
     }
 
-    /** Until a reboot is proved, its own command is among those that have not ended. */
+    /** A reboot that is not proved may never have been sent. Then only its own command does not count. */
     private static boolean ends(NodeReboot reboot, HeldActs.Unended command) {
         Instant requestedAt = reboot.requestedAt();
-        return reboot.node().equals(command.node())
-                && requestedAt != null
-                && !(reboot.isOver() && command.sentAt().toInstant().isAfter(requestedAt));
+        if (!reboot.node().equals(command.node()) || requestedAt == null) {
+            return false;
+        }
+        return reboot.isOver()
+                ? !command.sentAt().toInstant().isAfter(requestedAt)
+                : command.id().endsWith(".reboot");
     }
 
     private static List<String> texts(List<OpenChange> changes) {

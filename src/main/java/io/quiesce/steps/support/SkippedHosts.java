@@ -9,9 +9,11 @@ import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,6 +55,13 @@ public final class SkippedHosts implements DecisionRule {
         }
         Set<String> skipped = decisions.skipped(runId, STEPS);
         return skipped.isEmpty() || mayShutDownLater(diagrams.of(runId).acts()) ? Set.of() : skipped;
+    }
+
+    /** Also has the nodes that the run was started without. Scripts are told to leave all of these alone. */
+    public Set<String> withLeftOut(StepContext context) {
+        Set<String> names = new HashSet<>(of(context.runId()));
+        names.addAll(LeaveOut.of(context.lease()).names());
+        return names;
     }
 
     /** Returns the targets that were not skipped, which may be none. */

@@ -16,6 +16,7 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.HeldActs;
 import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
@@ -24,6 +25,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +88,9 @@ final class CommandsInMemory {
                 CommandSpec.of(SharedSteps.RUN_COMMAND, inputs),
                 PlanFixtures.whole(PlanFixtures.TEST_OVS),
                 placeholders);
-        DrawnChanges changes = new DrawnChanges(new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())));
+        DrawnChanges changes = new DrawnChanges(
+                new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())),
+                new SkippedHosts(decisions, null, transcript, values, new ReadOnlyRuns(jdbc, clock)));
         return new CommandTurns(values, retries, changes).next(context, order, scripts(context));
     }
 
