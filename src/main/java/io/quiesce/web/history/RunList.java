@@ -64,14 +64,16 @@ public final class RunList {
         this.readOnly = readOnly;
     }
 
+    record Definition(String id, String name, int version) {}
+
     /** The facts of these runs, in this order; one that does not exist is left out. */
     public List<RunFacts> facts(List<String> ids) {
         Map<String, RunRow> found = rows.of(ids);
         if (found.isEmpty()) {
             return List.of();
         }
-        Map<String, RunbookVersion> versions = jdbc
-                .sql("select id, process, coalesce(name, process), version from %s d where id in (:ids)"
+        Map<String, Definition> definitions = jdbc
+                .sql("select id, coalesce(name, process) as name, version from %s d where id in (:ids)"
                         .formatted(EngineViews.DEFINITIONS))
                 .param(
                         "ids",
@@ -79,16 +81,15 @@ public final class RunList {
                                 .map(RunRow::definitionId)
                                 .distinct()
                                 .toList())
-                .query((row, index) ->
-                        new RunbookVersion(row.getString(1), row.getString(2), row.getString(3), row.getInt(4)))
+                .query(Definition.class)
                 .list()
                 .stream()
-                .collect(Collectors.toMap(RunbookVersion::id, version -> version));
+                .collect(Collectors.toMap(Definition::id, definition -> definition));
         Map<String, List<Debt>> owed = debts.of(List.copyOf(found.keySet()));
         return ids.stream()
                 .map(found::get)
                 .filter(Objects::nonNull)
-                .map(run -> facts(run, versions.get(run.definitionId()), owed.getOrDefault(run.id(), List.of())))
+                .map(run -> facts(run, definitions.get(run.definitionId()), owed.getOrDefault(run.id(), List.of())))
                 .toList();
     }
 
@@ -181,13 +182,13 @@ public final class RunList {
     }
 
     /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
-    private static RunFacts facts(RunRow run, @Nullable RunbookVersion deployed, List<Debt> owed) {
+    private static RunFacts facts(RunRow run, @Nullable Definition deployed, List<Debt> owed) {
         return new RunFacts(
                 run.id(),
                 deployed == null
                         ? new RunbookVersion(
                                 run.definitionId(), run.runbook(), run.runbook(), versionIn(run.definitionId()), true)
-                        : deployed,
+                        : new RunbookVersion(deployed.id(), run.runbook(), deployed.name(), deployed.version()),
                 run.cluster(),
                 run.node(),
                 Objects.requireNonNullElse(run.person(), ""),
