@@ -59,11 +59,13 @@ abstract class RunsInFlight {
     void theWaitingPlanOfSharedStepsIsApprovedAndCarriedOut() {
         LabHosts hosts = upgrade.hosts(HOSTS);
         Run run = upgrade.earlierRun(HOSTS);
+        // format 3 has a finished series on these hosts
+        int stopsBefore = hosts.objectsOf("service stopped").size();
 
         run.approve();
 
         assertThat(run.end()).isEqualTo("End_HostsAreOff");
-        assertThat(hosts.objectsOf("service stopped")).containsExactly("ledger");
+        assertThat(hosts.objectsOf("service stopped")).hasSize(stopsBefore + 1).containsOnly("ledger");
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
     }
 
