@@ -8,7 +8,7 @@ server:
       # more than ordinary requests and waiting logins may take, so that power reports, aborts and answers find one
       max: 320
     max-http-form-post-size: 1MB
-    # an idle processor keeps the buffers of its largest form
+    # an idle processor keeps its buffers
     processor-cache: 8
     # a client that sends its whole body before it listens still gets the 413; what is skipped costs no memory
     max-swallow-size: 512MB
