@@ -1,0 +1,23 @@
+#!/usr/bin/env python3
+# Checks that the nodes are online, and that Pacemaker has started their resources.
+# uses: crm.py
+from typing import List
+
+import crm
+from script import ARGUMENTS, OK, WARNING, eventually, finish
+
+
+def left() -> List[str]:
+    cluster = crm.look()
+    if cluster is None:
+        return ["Pacemaker has not joined the cluster"]
+    names = [cluster.name_of(node) for node in ARGUMENTS]
+    return ([f"{name} is offline" for name in names if not cluster.is_online(name)]
+            or [failure for failure in cluster.failures() if failure.split()[-1] in names]
+            or cluster.unsettled())
+
+
+problems = [] if eventually(lambda: not left(), 20) else left()
+if problems:
+    finish(WARNING, f"Not back in service: {', '.join(problems)}.", *[f"object: {problem}" for problem in problems])
+finish(OK, f"{', '.join(ARGUMENTS)} is online, and Pacemaker has nothing left to do.")

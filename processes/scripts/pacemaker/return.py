@@ -1,0 +1,17 @@
+#!/usr/bin/env python3
+# Waits until the nodes have joined, and ends the standby that Quiesce has set.
+# uses: crm.py
+import crm
+from script import ARGUMENTS, FAILED, OK, eventually, finish, run
+
+
+def have_joined() -> bool:
+    cluster = crm.look()
+    return cluster is not None and all(cluster.is_online(cluster.name_of(node)) for node in ARGUMENTS)
+
+
+run("systemctl", "start", "pacemaker")
+if not eventually(have_joined, 300):
+    finish(FAILED, f"{', '.join(ARGUMENTS)} has not joined the cluster within five minutes.")
+active = [node for node in ARGUMENTS if crm.restore("standby", crm.OWN_STANDBY, crm.cluster().name_of(node))]
+finish(OK, f"Ended the standby of {', '.join(active)}." if active else "Quiesce had set no standby, so nothing was changed.")

@@ -1,0 +1,8 @@
+#!/usr/bin/env python3
+# Starts Patroni if the boot has not. The leader stays where it is.
+# uses: local.py
+import local
+from script import OK, finish
+
+local.start_patroni()
+finish(OK, "Patroni runs.")
