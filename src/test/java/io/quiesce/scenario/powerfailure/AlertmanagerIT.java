@@ -2,18 +2,15 @@ package io.quiesce.scenario.powerfailure;
 
 import static io.quiesce.record.transcript.TestRows.texts;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.Runs;
-import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.RealAlertmanager;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -38,57 +34,21 @@ import org.springframework.test.context.TestPropertySource;
 @Tag(Part.PROGRAMS)
 class AlertmanagerIT extends PowerScenarioIT {
 
-    private static final int PORT = FreePort.find();
-    private static final Desk ALERTMANAGER = new Desk(PORT, "quiesce");
-
-    private static Process server;
+    private static final RealAlertmanager ALERTMANAGER = new RealAlertmanager();
 
     @BeforeAll
     static void startAlertmanager(@TempDir Path folder) throws IOException, InterruptedException {
-        Path program = Unpacked.program("usr/bin/prometheus-alertmanager");
-        assumeThat(withTemplates("true").start().waitFor())
-                .as("this user can mount in a namespace of its own")
-                .isZero();
-        Files.writeString(folder.resolve("config.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n");
-        String password = BCrypt.hashpw("lab", BCrypt.gensalt(4));
-        Files.writeString(folder.resolve("web.yml"), "basic_auth_users: {quiesce: '%s'}\n".formatted(password));
-        server = withTemplates(
-                        program.toString(),
-                        "--config.file=config.yml",
-                        "--web.config.file=web.yml",
-                        "--storage.path=data",
-                        "--web.listen-address=127.0.0.1:" + PORT,
-                        "--cluster.listen-address=")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(Unpacked.ROOT.resolve("alertmanager.log").toFile())
-                .start();
-        await().atMost(Runs.PATIENCE)
-                .ignoreExceptions()
-                .until(() -> ALERTMANAGER.get("/api/v2/alerts").ok());
-        assertThat(new Desk(PORT, "").get("/api/v2/alerts").status()).isEqualTo(401);
-    }
-
-    /** Debian's build reads its templates from {@code /usr/share}, so it gets a private view of that folder. */
-    private static ProcessBuilder withTemplates(String... command) {
-        String overlay = "mount -t overlay -o ro,lowerdir=\"$0\":/usr/share overlay /usr/share && exec \"$@\"";
-        ProcessBuilder process =
-                new ProcessBuilder("unshare", "--mount", "sh", "-c", overlay, Unpacked.ROOT + "/usr/share");
-        process.command().addAll(List.of(command));
-        return process;
+        ALERTMANAGER.start(folder);
     }
 
     @AfterAll
     static void stopAlertmanager() {
-        if (server != null) {
-            server.destroyForcibly().onExit().join();
-        }
+        ALERTMANAGER.close();
     }
 
     @DynamicPropertySource
     static void webhook(DynamicPropertyRegistry properties) {
-        properties.add("quiesce.notices.groups.operator.webhook", () -> "http://quiesce:lab@127.0.0.1:%d/api/v2/alerts"
-                .formatted(PORT));
+        properties.add("quiesce.notices.groups.operator.webhook", () -> ALERTMANAGER.url() + "/api/v2/alerts");
     }
 
     @Test
@@ -149,6 +109,7 @@ class AlertmanagerIT extends PowerScenarioIT {
 
     private static List<JsonNode> firing(String name) {
         return ALERTMANAGER
+                .api()
                 .get("/api/v2/alerts?filter=alertname%3D" + name)
                 .body()
                 .valueStream()
