@@ -413,6 +413,7 @@
         <targetPath>processes</targetPath>
         <includes>
           <include>*.bpmn</include>
+          <include>stack/*.bpmn</include>
           <include>scripts/**</include>
         </includes>
         <excludes>
@@ -425,6 +426,7 @@
         <targetPath>forms</targetPath>
         <includes>
           <include>*.form</include>
+          <include>stack/*.form</include>
         </includes>
       </resource>
     </resources>

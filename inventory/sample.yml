@@ -25,6 +25,8 @@ quiesce:
         patch: auto                                     # apt, dnf or zypper; or a command line of your own
         needed: auto                                    # or a line that exits with 0 if so, and with 1 if not
         health: /usr/lib/nagios/plugins/check_http -H localhost
+        before: touch /var/www/maintenance && sleep 10  # leaves the load balancer before anything stops
+        after: rm -f /var/www/maintenance
       # Stopped in this order before the hosts go off, and started in reverse order.
       applications:
         - name: nginx

@@ -7,7 +7,7 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab check lint inventory verify status runs plan run follow answer abort'
+    words='lab check lint diagram inventory verify status runs plan run follow answer abort'
     [[ $current == -* ]] && words='--help --version --inventory'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
     words='import keyscan'
@@ -16,6 +16,7 @@ _quiesce() {
       'lab '*) words="--directory --port --pace $shared" ;;
       'check '*) words="--inventory --connect --cluster $shared" ;;
       'lint '*) words="--inventory $shared" ;;
+      'diagram '*) words=$shared ;;
       'inventory import') words="--output --cluster --role --fact --ssh-config --force $shared" ;;
       'inventory keyscan') words="--inventory --cluster --accept $shared" ;;
       'verify '*) words="--signers --head $shared" ;;

@@ -110,6 +110,14 @@ quiesce:
           power: { redfish: { url: "https://127.0.0.1:10215", user: admin, password-file: no-password } }
       applications:
         - { name: batch, running: batch status, halt: batch stop, start: batch start }
+    - name: web
+      stack: hosts
+      reboot: { before: depool, after: repool, needed: needs-reboot }
+      nodes:
+        - { name: web-1, address: 127.0.0.1, port: 10116 }
+        - { name: web-2, address: 127.0.0.1, port: 10117 }
+      applications:
+        - { name: shop, nodes: web-1, running: shop status, halt: shop stop, start: shop start }
   sites:
     - name: campus
       tiers: [[hosts], [ceph, ovs, vx]]

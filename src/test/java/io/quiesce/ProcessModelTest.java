@@ -693,7 +693,7 @@ class ProcessModelTest {
 
     private static Map<String, BpmnModelInstance> readModels() {
         Map<String, BpmnModelInstance> models = new TreeMap<>();
-        for (Path file : files(PROCESSES, ".bpmn")) {
+        for (Path file : withThoseOfAllStacks(PROCESSES, ".bpmn")) {
             try (InputStream in = Files.newInputStream(file)) {
                 models.put(file.getFileName().toString(), Bpmn.readModelFromStream(in));
             } catch (IOException unreadable) {
@@ -705,7 +705,7 @@ class ProcessModelTest {
 
     private static Map<String, JsonNode> readForms() {
         Map<String, JsonNode> forms = new TreeMap<>();
-        for (Path file : files(FORMS, ".form")) {
+        for (Path file : withThoseOfAllStacks(FORMS, ".form")) {
             try {
                 String name = file.getFileName().toString();
                 forms.put(
@@ -716,6 +716,11 @@ class ProcessModelTest {
             }
         }
         return forms;
+    }
+
+    private static List<Path> withThoseOfAllStacks(Path folder, String ending) {
+        return Stream.concat(files(folder, ending).stream(), files(folder.resolve("stack"), ending).stream())
+                .toList();
     }
 
     private static List<Path> files(Path folder, String ending) {

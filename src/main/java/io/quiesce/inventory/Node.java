@@ -14,6 +14,7 @@ import java.util.Set;
  * @param roles the roles according to the inventory; the actual roles are read from the node
  * @param power empty if the inventory gives no power control; the node can then only be asked to shut down
  * @param facts the node's own facts, such as its rack, without those of its cluster
+ * @param silence the matchers of its silences: a regular expression for each label; none if it gets no silence
  */
 public record Node(
         String name,
@@ -23,7 +24,8 @@ public record Node(
         SshAccess ssh,
         Optional<PowerControl> power,
         Map<String, List<String>> facts,
-        RebootSettings reboot) {
+        RebootSettings reboot,
+        Map<String, String> silence) {
 
     public Node {
         Names.require("node", name);
@@ -32,11 +34,12 @@ public record Node(
         }
         roles = Set.copyOf(roles);
         facts = Map.copyOf(facts);
+        silence = Map.copyOf(silence);
     }
 
     /** A node without facts and reboot settings. */
     public Node(String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<PowerControl> power) {
-        this(name, address, port, roles, ssh, power, Map.of(), RebootSettings.DEFAULTS);
+        this(name, address, port, roles, ssh, power, Map.of(), RebootSettings.DEFAULTS, Map.of());
     }
 
     /** A node without power control. */

@@ -4,6 +4,7 @@ import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.inventory.Site;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
@@ -16,7 +17,10 @@ import io.quiesce.run.execution.Work;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.LockTaken;
 import io.quiesce.run.lease.RunTimes;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
@@ -57,6 +61,8 @@ final class RunEnd {
     private final AuditLog audit;
     private final Debts debts;
     private final Decisions decisions;
+    private final WaitingRuns waiting;
+    private final List<LockTaken> stateWatchers;
 
     RunEnd(
             Leases leases,
@@ -69,7 +75,9 @@ final class RunEnd {
             RunTimes times,
             AuditLog audit,
             Debts debts,
-            Decisions decisions) {
+            Decisions decisions,
+            WaitingRuns waiting,
+            List<LockTaken> stateWatchers) {
         this.debts = debts;
         this.leases = leases;
         this.work = work;
@@ -81,6 +89,8 @@ final class RunEnd {
         this.times = times;
         this.audit = audit;
         this.decisions = decisions;
+        this.waiting = waiting;
+        this.stateWatchers = stateWatchers;
     }
 
     void ended(ExecutionEntity process) {
@@ -93,6 +103,11 @@ final class RunEnd {
         }
         readOnly.ended(runId, reachedAnEnd(process));
         children.of(runId).ifPresent(child -> work.wake(child.parentId()));
+        // first, since it waits for a transaction that is taking the lock
+        waiting.forUpdate(runId).ifPresent(run -> endWaiting(run, process));
+        if (work.isOpenBeside(runId, WaitingRun.WATCH)) {
+            work.wake(runId);
+        }
         leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
                 listeners.forEach(listener -> listener.over(runId));
@@ -114,6 +129,25 @@ final class RunEnd {
                 deleted(lease, person.name(), process.getDeleteReason());
             }
         });
+    }
+
+    private void endWaiting(WaitingRun run, ExecutionEntity process) {
+        Lease lease = run.lease();
+        waiting.remove(lease.runId());
+        if (!run.hasLock()) {
+            String outcome = aborted.of(lease.runId())
+                    .map(UndrawnAbort::outcomeOf)
+                    .orElseGet(() -> Objects.toString(process.getVariable("outcome"), "Deleted"));
+            recordEnd(
+                    lease,
+                    outcome,
+                    endEvent(process, outcome).map(EndEvent::getName).orElse(outcome),
+                    false);
+            // the pages trust only a state that is newer than the last run
+            if (!Site.STACK.isOf(lease.runbook())) {
+                stateWatchers.forEach(watcher -> watcher.taken(lease));
+            }
+        }
     }
 
     /** A series must not count a node as done that is not back as it was. */
@@ -179,7 +213,8 @@ final class RunEnd {
                     .withRun(lease.runId())
                     .withComment(Objects.toString(reason, "")));
         } else {
-            recordEnd(lease, UndrawnAbort.OUTCOME, UndrawnAbort.OUTCOME, false);
+            String outcome = UndrawnAbort.outcomeOf(aborted.of(lease.runId()).orElseThrow());
+            recordEnd(lease, outcome, outcome, false);
         }
         work.beginBeside(lease.runId(), lease.runbook(), CLEAN_UP, lease.person());
     }

@@ -50,8 +50,12 @@ public final class UndrawnAbort {
      */
     public void abort(String runId, RecordedAbort abort) {
         aborted.keep(runId, abort);
-        runtime.setVariable(runId, "outcome", OUTCOME);
+        runtime.setVariable(runId, "outcome", outcomeOf(abort));
         runtime.deleteProcessInstance(
                 runId, "Aborted by %s: %s".formatted(abort.person(), abort.reason()), false, true, true, false);
+    }
+
+    static String outcomeOf(RecordedAbort abort) {
+        return RunRow.outcomeOfAbortBy(abort.person());
     }
 }

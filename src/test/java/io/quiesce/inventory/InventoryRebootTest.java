@@ -40,13 +40,17 @@ class InventoryRebootTest extends InventoryFolder {
                         Duration.ofMinutes(30),
                         Optional.empty(),
                         Duration.ofHours(1),
-                        Optional.of("probe")));
+                        Optional.of("probe"),
+                        Optional.empty(),
+                        Optional.empty()));
         assertThat(cluster.rebootOf("b"))
                 .isEqualTo(new RebootSettings(
                         Optional.of("update 'stable'"),
                         Duration.ofMinutes(30),
                         Optional.empty(),
                         Duration.ofMinutes(5),
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
         assertThat(cluster.nodes()).extracting(node -> node.facts().get("rack")).containsExactly(List.of("r1"), null);
     }

@@ -11,6 +11,9 @@ import java.util.Map;
  */
 record Exercise(String name, String runbook, Map<String, Object> values, Runnable arrange) {
 
+    /** In an exercise of this name, the inventory has hooks. */
+    static final String HOOKS = "hooks";
+
     Exercise(String name, String runbook, Map<String, Object> values) {
         this(name, runbook, values, () -> {});
     }

@@ -23,7 +23,10 @@ final class HostsModel implements Model {
     private final Set<String> homes = new TreeSet<>(Set.of("db-1", "db-2"));
     private final Set<String> running = new HashSet<>(homes);
 
+    private final Clock clock;
+
     HostsModel(Clock clock) {
+        this.clock = clock;
         hosts = new ScriptedCluster("hosts", clock, "db-1", "db-2") {
             @Override
             public void catchUp() {
@@ -56,6 +59,10 @@ final class HostsModel implements Model {
                     homes.remove("db-2");
                     running.remove("db-2");
                 }),
+                new Exercise(
+                        "later",
+                        "hosts-rolling-reboot",
+                        Map.of("notBefore", clock.instant().plusSeconds(1800).toString())),
                 new Exercise("shutdown", "hosts-shutdown", Map.of()));
     }
 

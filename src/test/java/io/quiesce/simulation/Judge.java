@@ -161,7 +161,7 @@ final class Judge {
                 each(one -> standing(atBegin.needs(), one, needs(one))),
                 each(one -> standing(atBegin.losses(), one, losses(one))));
         Set<String> drained = world.ours().keySet().stream()
-                .filter(world.model::isDrain)
+                .filter(outage -> !outage.name().equals(Outage.DEPOOLED) && world.model.isDrain(outage))
                 .map(Outage::node)
                 .collect(Collectors.toSet());
         return new Sending(step, command.line(), hazards, busy, drained);
@@ -181,7 +181,7 @@ final class Judge {
         if (verb.startsWith("force") && !forced.contains(sent.step().run())) {
             report("forced without two people", "%s", change);
         }
-        if (goesDown || verb.equals("patch") || world.model.takesOut(verb)) {
+        if (goesDown || verb.equals("patch") || verb.equals("depool") || world.model.takesOut(verb)) {
             requireSpared(sent, node, verb);
         } else {
             world.model.drains(change, node, sent.line()).stream()

@@ -1,8 +1,10 @@
 package io.quiesce.simulation;
 
 import io.quiesce.story.ScriptedCluster;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The truth about one simulated cluster. The scripted hosts answer the product's commands, and the model tells the
@@ -31,6 +33,24 @@ interface Model {
      * person ends outages in the order of this set.
      */
     Set<Outage> outages();
+
+    /** Also has the nodes that a hook has taken out of their load balancer. */
+    default Set<Outage> allOutages() {
+        Set<Outage> all = new LinkedHashSet<>(outages());
+        clusters().forEach(cluster -> cluster.depooled().forEach(node -> all.add(Outage.of(node, Outage.DEPOOLED))));
+        return all;
+    }
+
+    /** Also has the reboot of one node with hooks, if the stack has such a reboot. */
+    default List<Exercise> allExercises() {
+        return Stream.concat(
+                        exercises().stream(),
+                        exercises().stream()
+                                .filter(exercise -> exercise.name().equals("reboot"))
+                                .map(reboot -> new Exercise(
+                                        Exercise.HOOKS, reboot.runbook(), reboot.values(), reboot.arrange())))
+                .toList();
+    }
 
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);

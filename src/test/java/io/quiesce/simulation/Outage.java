@@ -9,6 +9,9 @@ package io.quiesce.simulation;
  */
 record Outage(String node, String name, boolean isWorkload) {
 
+    /** The name of the outage that the hook before a reboot causes. */
+    static final String DEPOOLED = "reboot.after";
+
     static Outage stopped(String node, String workload) {
         return new Outage(node, workload, true);
     }

@@ -60,7 +60,7 @@ final class Search {
         Model model = subject.newModel(stage.clock);
         Set<List<Object>> tried = new HashSet<>();
         // a series costs more, so it gets only what the runs for one node have left
-        model.exercises().stream()
+        model.allExercises().stream()
                 .sorted(Comparator.comparing(Exercise::isSeries))
                 .forEach(exercise -> everyMoment(subject, model, exercise, tried));
     }
@@ -108,9 +108,9 @@ final class Search {
                 : disturbance.aim() == Aim.PEER && moment.name.startsWith("Task_Approve");
     }
 
-    /** Whether a run makes its first change here, or waits for a node that reboots. */
+    /** Whether a run makes its first change here, waits for its time, or waits for a node that reboots. */
     private static boolean isLandmark(Moment moment, List<Moment> moments) {
-        return moment.name.matches("Task_RebootHosts.*-waits")
+        return moment.name.matches("(Task_RebootHosts.*|Task_RenewOldPlan-1)-waits")
                 || beginnings(moments).contains(moment);
     }
 

@@ -18,7 +18,7 @@ record SeededCase(Subject subject, int seed) implements Case {
 
     @Override
     public Exercise exercise(Model model) {
-        return pick(model.exercises(), dice("exercise"));
+        return pick(model.allExercises(), dice("exercise"));
     }
 
     @Override

@@ -21,7 +21,7 @@ record SingleCase(
 
     @Override
     public Exercise exercise(Model model) {
-        return find(model.exercises(), Exercise::name, exerciseName);
+        return find(model.allExercises(), Exercise::name, exerciseName);
     }
 
     @Override

@@ -132,6 +132,13 @@ final class Stage {
         beans.getBean(InventoryPoll.class).poll();
     }
 
+    void useHooks(boolean wanted) {
+        if (inventory.hasHooks != wanted) {
+            inventory.hasHooks = wanted;
+            saveInventory("");
+        }
+    }
+
     List<String> openChanges() {
         return tables.contains("open_change")
                 ? column("select node || ': ' || phrase from open_change where closed_at is null order by 1")

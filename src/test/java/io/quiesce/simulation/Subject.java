@@ -13,7 +13,8 @@ enum Subject {
     OVS(OpenVStorageModel::new),
     VXVM(VeritasModel::withoutMonitor),
     VCS(VeritasModel::underVcs),
-    SITE(SiteModel::new);
+    SITE(SiteModel::new),
+    SCRIPTS(ScriptsModel::new);
 
     private final Function<Clock, Model> models;
 

@@ -49,6 +49,7 @@ final class Trial {
     private final Map<String, List<String>> toBeSummarised = new HashMap<>();
     private StepRound step = StepRound.NONE;
     private int blows;
+    private boolean hasHooks;
 
     Trial(Stage stage, Case played) {
         this.stage = stage;
@@ -63,6 +64,8 @@ final class Trial {
 
     void play() {
         Exercise exercise = played.exercise(world.model);
+        hasHooks = exercise.name().equals(Exercise.HOOKS);
+        stage.useHooks(hasHooks);
         exercise.arrange().run();
         try {
             person.work(exercise);
@@ -112,7 +115,7 @@ final class Trial {
 
     private void reach(String moment, String purpose, String run, boolean isWait) {
         String node = active.computeIfAbsent(run, this::nodeOf);
-        moments.add(new Moment(moment, purpose, run, node, isWait, world.model.outages()));
+        moments.add(new Moment(moment, purpose, run, node, isWait, world.model.allOutages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
         blackout.atMoment();
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
@@ -129,6 +132,16 @@ final class Trial {
         tell("%s: %s (%s)".formatted(node, change, step.step()));
         moments.get(moments.size() - 1).changed(node, change);
         blackout.changed(change);
+        if (hasHooks
+                && change.matches("(patch|reboot) .*")
+                && !world.clusterOf(node).depooled().contains(node)
+                && !judge.isLeftOut(step.run())) {
+            report(new Violation("a node was disrupted before its hook", change));
+        }
+        if (!stage.column("select root_id from waiting_run where root_id = ?", step.run())
+                .isEmpty()) {
+            report(new Violation("a change before the checks at the run's time", change));
+        }
     }
 
     private boolean isReal(String run) {

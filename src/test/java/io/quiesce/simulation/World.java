@@ -66,7 +66,7 @@ final class World {
 
     /** Ascribes the new outages to this run. */
     void ascribeTo(String run) {
-        Set<Outage> now = model.outages();
+        Set<Outage> now = model.allOutages();
         ours.keySet().retainAll(now);
         foreign.retainAll(now);
         startedAgain.keySet().removeAll(now);
@@ -76,7 +76,7 @@ final class World {
 
     /** What dies with its node because a person has skipped its halt is that person's to start. */
     void disownWorkloads(String node) {
-        model.outages().stream()
+        model.allOutages().stream()
                 .filter(outage -> outage.isWorkload() && outage.node().equals(node) && !ours.containsKey(outage))
                 .forEach(foreign::add);
     }
@@ -93,10 +93,10 @@ final class World {
 
     /** Does something behind the back of Quiesce. */
     void byOthers(Runnable action) {
-        Set<Outage> before = model.outages();
+        Set<Outage> before = model.allOutages();
         List<Boolean> power = model.nodes().stream().map(this::isUp).toList();
         action.run();
-        Set<Outage> now = model.outages();
+        Set<Outage> now = model.allOutages();
         now.stream().filter(outage -> !before.contains(outage)).forEach(foreign::add);
         ours.forEach((outage, run) -> {
             if (outage.isWorkload() && !now.contains(outage) && !switchedOnByOthers.contains(outage.node())) {
@@ -114,7 +114,7 @@ final class World {
 
     Map<Outage, String> ours() {
         // some outages end with time
-        ours.keySet().retainAll(model.outages());
+        ours.keySet().retainAll(model.allOutages());
         return Map.copyOf(ours);
     }
 
@@ -180,7 +180,7 @@ final class World {
     }
 
     void startWorkloads(String node) {
-        model.outages().stream()
+        model.allOutages().stream()
                 .filter(outage -> outage.isWorkload() && outage.node().equals(node) && isUp(node))
                 .forEach(model::restore);
     }
@@ -212,14 +212,14 @@ final class World {
                 }
             }
         });
-        byOthers(() -> model.outages().stream().filter(foreign::contains).forEach(model::restore));
+        byOthers(() -> model.allOutages().stream().filter(foreign::contains).forEach(model::restore));
     }
 
     /** What keeps the cluster from being as it was at the start. */
     List<String> flaws() {
         return Stream.concat(
                         model.nodes().stream().filter(node -> !isUp(node)).map(node -> node + " is down"),
-                        model.outages().stream().map(Outage::toString))
+                        model.allOutages().stream().map(Outage::toString))
                 .sorted()
                 .toList();
     }

@@ -52,6 +52,7 @@ public class ScriptedCluster implements CommandRunner {
     private final Map<String, Instant> backAt = new HashMap<>();
     private final Set<String> patched = new HashSet<>();
     private final Set<String> onNewKernel = new HashSet<>();
+    private final Set<String> depooled = new TreeSet<>();
     private final List<String> changes = new ArrayList<>();
 
     public ScriptedCluster(String name, Clock clock, String... nodes) {
@@ -70,6 +71,14 @@ public class ScriptedCluster implements CommandRunner {
         on(".*'end of blockers'\n", (node, line) -> prints(blockers(node, line) + "end of blockers"));
         on(".*'end of boot'\n", (node, line) -> describeBoot(node));
         on(".*\nshutdown -r now\n", (node, line) -> guard(node, line).orElseGet(() -> reboot(node, line)));
+        on("depool", (node, line) -> {
+            depooled.add(node);
+            return changed("depool", node);
+        });
+        on("repool", (node, line) -> {
+            depooled.remove(node);
+            return changed("repool", node);
+        });
         on("install-updates|.*# of the patch\n", (node, line) -> patch(node));
         on(
                 ".*; would_change\n",
@@ -165,6 +174,11 @@ public class ScriptedCluster implements CommandRunner {
 
     public synchronized List<String> off() {
         return List.copyOf(off);
+    }
+
+    /** The nodes that the hook "depool" has taken out of their load balancer, and "repool" has not put back. */
+    public synchronized List<String> depooled() {
+        return List.copyOf(depooled);
     }
 
     /** All changes in their order. Each reads like "halt ledger": one word, and its object. */

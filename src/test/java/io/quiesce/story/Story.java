@@ -51,6 +51,7 @@ public abstract class Story<C extends ScriptedCluster> {
     /** The tables in which a run leaves something for later runs. */
     private static final List<String> RECORDS = List.of(
             "lease",
+            "waiting_run",
             "machine_lock",
             "drawn_record",
             "shutdown_record",

@@ -11,6 +11,7 @@ import io.quiesce.app.cli.client.RunsCommand;
 import io.quiesce.app.cli.client.StatusCommand;
 import io.quiesce.app.cli.inventory.CheckCommand;
 import io.quiesce.app.cli.inventory.InventoryCommand;
+import io.quiesce.app.cli.lint.DiagramCommand;
 import io.quiesce.app.cli.lint.LintCommand;
 import io.quiesce.app.cli.verify.VerifyCommand;
 import java.util.LinkedHashMap;
@@ -31,6 +32,7 @@ public final class Commands {
         // without a server
         BY_NAME.put("check", () -> CheckCommand.class);
         BY_NAME.put("lint", () -> LintCommand.class);
+        BY_NAME.put("diagram", () -> DiagramCommand.class);
         BY_NAME.put("inventory", () -> InventoryCommand.class);
         BY_NAME.put("verify", () -> VerifyCommand.class);
         BY_NAME.put(LabCommand.NAME, () -> LabCommand.class);

@@ -2,6 +2,7 @@ package io.quiesce.app.start;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quiesce.automation.metrics.MeasuredRunner;
+import io.quiesce.automation.silences.Silences;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Origin;
@@ -29,6 +30,7 @@ import org.springframework.context.annotation.Configuration;
  *
  * <ol>
  *   <li>{@link CommandGate} decides whether it may be sent.
+ *   <li>{@link Silences} silences the nodes of the run, before its first change.
  *   <li>{@link TranscribingRunner} checks that this engine still owns the step, and commits the command to the record.
  *   <li>{@link MeasuredRunner} times it.
  *   <li>{@link PoweredRunner} diverts a power request to the node's BMC.
@@ -41,11 +43,11 @@ import org.springframework.context.annotation.Configuration;
 class Runners {
 
     @Bean
-    RunnerChain runnerChain(CommandGate gate, Transcript transcript, CommandRunner wire) {
+    RunnerChain runnerChain(CommandGate gate, Silences silences, Transcript transcript, CommandRunner wire) {
         return new RunnerChain() {
             @Override
             public CommandRunner gated(StepContext recorded, Step step) {
-                return gate.guard(recorded, step);
+                return gate.guard(recorded.with(silences.before(recorded)), step);
             }
 
             @Override

@@ -32,6 +32,7 @@ final class SettingNames {
                     runs.keep-for
                     schedule.at-once schedule.enabled
                     seal.every seal.folder seal.notify-every
+                    silences.after-shutdown silences.lasts silences.url
                     sso.confirm-every sso.groups.GROUP.ldap sso.groups.GROUP.oidc sso.lapse-after
                     start.answer-within start.off-within
                     status.after-runs status.at-once

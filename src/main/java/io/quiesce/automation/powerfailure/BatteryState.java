@@ -41,14 +41,22 @@ final class BatteryState implements Battery {
 
     @Override
     public Optional<Instant> since(String cluster) {
-        Stream<String> sites = inventory.sites().stream()
-                .filter(site -> site.clusters().contains(cluster))
-                .map(Site::name);
-        return Stream.concat(Stream.of(cluster), sites)
-                .flatMap(name -> failures.of(name).stream())
+        return failuresOf(cluster)
                 .filter(failure -> failure.isOngoing(clock.instant()))
                 .map(PowerFailure::failedAt)
                 .max(Comparator.naturalOrder());
+    }
+
+    @Override
+    public Optional<Instant> lastReport(String cluster) {
+        return failuresOf(cluster).map(PowerFailure::reportedAt).max(Comparator.naturalOrder());
+    }
+
+    private Stream<PowerFailure> failuresOf(String cluster) {
+        Stream<String> sites = inventory.sites().stream()
+                .filter(site -> site.clusters().contains(cluster))
+                .map(Site::name);
+        return Stream.concat(Stream.of(cluster), sites).flatMap(name -> failures.of(name).stream());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.quiesce.run.lease.LockTaken;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.clusterstate.RebootCensus;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -23,6 +24,7 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
     private final ReadOnlyStarts starts;
     private final Inventory inventory;
     private final StatusSettings settings;
+    private final RebootCensus reboots;
 
     StateRecorder(
             StatusQueue queue,
@@ -30,13 +32,15 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
             CheckResults results,
             ReadOnlyStarts starts,
             Inventory inventory,
-            StatusSettings settings) {
+            StatusSettings settings,
+            RebootCensus reboots) {
         this.queue = queue;
         this.status = status;
         this.results = results;
         this.starts = starts;
         this.inventory = inventory;
         this.settings = settings;
+        this.reboots = reboots;
     }
 
     @Override
@@ -61,6 +65,7 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
             checks = StatusResults.ofGenericRun(cluster, checks, own);
         }
         checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
-        status.keep(new ClusterState(cluster, run.id(), run.lease().takenAt(), checks));
+        ClusterState state = new ClusterState(cluster, run.id(), run.lease().takenAt(), checks);
+        status.keep(reboots.of(run.id()).map(state::with).orElse(state));
     }
 }

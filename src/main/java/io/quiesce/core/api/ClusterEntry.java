@@ -18,5 +18,6 @@ public record ClusterEntry(
         List<Check> checks,
         @Schema(description = "What people must know before the next step.") List<String> warnings,
         List<NodeEntry> nodes,
+        @Schema(description = "The nodes that need a reboot, by the inventory's needed line.") List<String> needReboot,
         @Schema(description = "The run that holds the cluster lock.") @Nullable String heldBy,
         @Nullable HoldEntry hold) {}

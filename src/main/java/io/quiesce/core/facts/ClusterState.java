@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks in the order in which they ran
  * @param firstSeen when earlier states first showed a problem of this one; read it with {@link #since}
  * @param lastAnswerAt when the state was last anything but unknown; null if it never was
+ * @param reboots null if no host has a {@code needed} line
  */
 public record ClusterState(
         String cluster,
@@ -25,7 +26,8 @@ public record ClusterState(
         Instant checkedAt,
         List<CheckResult> checks,
         Map<String, Instant> firstSeen,
-        @Nullable Instant lastAnswerAt) {
+        @Nullable Instant lastAnswerAt,
+        @Nullable DueReboots reboots) {
 
     /** Whether a cluster does its job. */
     public enum Service {
@@ -47,7 +49,18 @@ public record ClusterState(
 
     /** A state without a past. */
     public ClusterState(String cluster, String runId, Instant checkedAt, List<CheckResult> checks) {
-        this(cluster, runId, checkedAt, checks, Map.of(), serviceOf(checks) == Service.UNKNOWN ? null : checkedAt);
+        this(
+                cluster,
+                runId,
+                checkedAt,
+                checks,
+                Map.of(),
+                serviceOf(checks) == Service.UNKNOWN ? null : checkedAt,
+                null);
+    }
+
+    public ClusterState with(DueReboots due) {
+        return new ClusterState(cluster, runId, checkedAt, checks, firstSeen, lastAnswerAt, due);
     }
 
     /** Returns this state with what the one before it knew: the age of each problem, and the last answer. */
@@ -56,7 +69,13 @@ public record ClusterState(
         previous.problems().forEach(problem -> before.put(key(problem), previous.since(problem)));
         before.keySet().retainAll(problems().stream().map(ClusterState::key).toList());
         return new ClusterState(
-                cluster, runId, checkedAt, checks, before, lastAnswerAt == null ? previous.lastAnswerAt : lastAnswerAt);
+                cluster,
+                runId,
+                checkedAt,
+                checks,
+                before,
+                lastAnswerAt == null ? previous.lastAnswerAt : lastAnswerAt,
+                reboots);
     }
 
     /** Returns the time of the first of the states that have shown this problem without a break. */

@@ -51,10 +51,11 @@ final class InventoryReader {
         "reboot",
         "battery",
         "secrets",
-        "approval"
+        "approval",
+        "silence"
     };
     private static final String[] NODE_KEYS = {
-        "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot"
+        "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot", "silence"
     };
 
     private final Grammar grammar;
@@ -105,9 +106,10 @@ final class InventoryReader {
 
         Map<String, List<String>> facts = facts(fields);
         RebootReader reboot = new RebootReader(fields, facts);
+        SilenceReader silence = new SilenceReader(fields, facts);
         Map<String, String> nodeNames = new HashMap<>();
         List<Node> nodes = members(fields, "nodes", "a list of at least one node").stream()
-                .map(it -> node(it, stack, ssh, nodeNames, reboot))
+                .map(it -> node(it, stack, ssh, nodeNames, reboot, silence))
                 .toList();
         stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
         List<VPool> vpools = vpools(fields, stack);
@@ -155,7 +157,12 @@ final class InventoryReader {
     }
 
     private Node node(
-            Branch at, Optional<Stack> stack, SshLevel above, Map<String, String> names, RebootReader reboot) {
+            Branch at,
+            Optional<Stack> stack,
+            SshLevel above,
+            Map<String, String> names,
+            RebootReader reboot,
+            SilenceReader silence) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
         Optional<HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
@@ -178,7 +185,8 @@ final class InventoryReader {
                 route.access(),
                 control,
                 facts,
-                reboot.read(fields, facts));
+                reboot.read(fields, name, facts),
+                silence.read(fields, name, route.host(), facts));
     }
 
     /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */

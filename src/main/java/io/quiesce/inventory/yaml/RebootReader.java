@@ -14,8 +14,8 @@ import java.util.function.Function;
 /** Reads the {@code reboot} keys of one cluster and its nodes. A key of a node overrides the same key of the cluster. */
 final class RebootReader {
 
-    private static final String[] KEYS = {"patch", "patch-timeout", "needed", "timeout", "health"};
-    private static final List<String> LINES = List.of("patch", "needed", "health");
+    private static final String[] KEYS = {"patch", "patch-timeout", "needed", "timeout", "health", "before", "after"};
+    private static final List<String> LINES = List.of("patch", "needed", "health", "before", "after");
 
     private final Map<String, List<String>> clusterFacts;
     private final Map<String, Branch> clusterLines;
@@ -32,12 +32,13 @@ final class RebootReader {
         this.timeout = duration(fields, "timeout", RebootSettings.DEFAULTS.timeout());
     }
 
-    RebootSettings read(Fields node, Map<String, List<String>> nodeFacts) {
+    RebootSettings read(Fields node, String name, Map<String, List<String>> nodeFacts) {
         Fields fields = node.under("reboot", KEYS);
         Map<String, Branch> lines = new HashMap<>(clusterLines);
         lines.putAll(lines(fields));
         Map<String, List<String>> facts = new HashMap<>(clusterFacts);
         facts.putAll(nodeFacts);
+        facts.put("node", List.of(name));
         Function<String, Optional<String>> line =
                 key -> Optional.ofNullable(lines.get(key)).flatMap(at -> filled(at, facts));
         return new RebootSettings(
@@ -45,7 +46,9 @@ final class RebootReader {
                 duration(fields, "patch-timeout", patchTimeout),
                 line.apply("needed"),
                 duration(fields, "timeout", timeout),
-                line.apply("health"));
+                line.apply("health"),
+                line.apply("before"),
+                line.apply("after"));
     }
 
     private static Map<String, Branch> lines(Fields fields) {

@@ -13,12 +13,18 @@ import org.yaml.snakeyaml.nodes.Node;
 /**
  * What the {@code stack.yml} beside a stack's scripts says.
  *
+ * @param title the name of the stack for people; empty if the file gives none
  * @param packages patterns for the names of the stack's own packages
  * @param groups the role for each Ansible group that is customary for the stack
  * @param dataChecks the file names of the checks whose warnings are about clients, guests or unflushed data
  */
-public record StackFile(List<String> packages, Map<String, String> groups, List<String> dataChecks) {
+public record StackFile(
+        Optional<String> title, List<String> packages, Map<String, String> groups, List<String> dataChecks) {
 
+    /** A title becomes a part of diagrams, so it has nothing that XML or the engine would interpret. */
+    private static final Pattern TITLE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._+/()-]{0,39}");
+
+    private static final String EXPECTED_TITLE = "a name of up to 40 letters, digits, blanks and ._+/()-";
     private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
     private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
 
@@ -29,7 +35,7 @@ public record StackFile(List<String> packages, Map<String, String> groups, List<
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
         StackFile file = tree.map(node -> of(new Branch(Branch.ROOT, node, faults)))
-                .orElse(new StackFile(List.of(), Map.of(), List.of()));
+                .orElse(new StackFile(Optional.empty(), List.of(), Map.of(), List.of()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
                     faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
@@ -39,7 +45,7 @@ public record StackFile(List<String> packages, Map<String, String> groups, List<
 
     private static StackFile of(Branch root) {
         Fields fields = root.fields("title", "packages", "groups", "data-checks");
-        fields.get("title").ifPresent(title -> title.text("the name of the stack"));
+        Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
                 .forEach((group, role) -> role.text("a role").ifPresent(name -> roles.put(group, name))));
@@ -54,6 +60,6 @@ public record StackFile(List<String> packages, Map<String, String> groups, List<
                                 .text("the file name of a script, without its folder", name -> name.matches("[\\w.-]+"))
                                 .stream())
                 .toList();
-        return new StackFile(packages, Collections.unmodifiableMap(roles), dataChecks);
+        return new StackFile(title, packages, Collections.unmodifiableMap(roles), dataChecks);
     }
 }

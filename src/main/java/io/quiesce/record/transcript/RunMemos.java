@@ -64,6 +64,15 @@ public final class RunMemos {
         }
     }
 
+    /** Makes the memos of a run newer than those of the runs that have worked while it waited. */
+    public void renew(String runId) {
+        for (MemoKind kind : MemoKind.values()) {
+            jdbc.sql("update %s set made_at = ? where root_id = ?".formatted(kind.table))
+                    .params(Instant.now(clock).atOffset(ZoneOffset.UTC), runId)
+                    .update();
+        }
+    }
+
     /** Deletes a run's memo, if it has one. */
     public void forget(MemoKind kind, String runId) {
         String sql = "delete from %s where root_id = ?".formatted(kind.table);
@@ -85,6 +94,7 @@ public final class RunMemos {
                 """
                 select root_id as runId, made_at as madeAt, body from %s
                 where cluster = ? and root_id not in (select root_id from read_only_run)
+                and root_id not in (select root_id from waiting_run where not has_lock)
                 order by made_at desc fetch first %s rows only"""
                         .formatted(kind.table, atMost);
         return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();

@@ -5,19 +5,23 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 
 /**
- * The extension properties in which a task says what it leaves and what it clears. They reach the step among its
+ * The extension properties in which a task says what it leaves and clears, and which nodes get its change. They reach the step among its
  * inputs, and come only from the deployed diagram.
  */
 public final class ChangeProperties {
 
     private static final String LEAVES = "leaves";
     private static final String CLEARS = "clears";
+    private static final String REPAIRED_BY = "repairedBy";
+    private static final String ONLY_WHERE_OPEN = "onlyWhereOpen";
+    private static final String LAST_BY_CHECK = "lastByCheck";
     private static final String MARK = "property:";
 
     private ChangeProperties() {}
@@ -37,7 +41,7 @@ public final class ChangeProperties {
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
                 .flatMap(properties -> properties.getCamundaProperties().stream())
                 .forEach(property -> drawn.putIfAbsent(property.getCamundaName(), property.getCamundaValue()));
-        for (String name : List.of(LEAVES, CLEARS)) {
+        for (String name : List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, LAST_BY_CHECK)) {
             inputs.compute(MARK + name, (same, variable) -> drawn.get(name));
         }
     }
@@ -48,6 +52,27 @@ public final class ChangeProperties {
 
     public static List<String> clears(StepContext context) {
         return phrases(context, CLEARS);
+    }
+
+    /** Returns the id of the runbook that puts back what the task leaves. */
+    public static Optional<String> repairedBy(StepContext context) {
+        return value(context, REPAIRED_BY);
+    }
+
+    /** Whether only the nodes get the change on which something is open that it clears. */
+    public static boolean isOnlyWhereOpen(StepContext context) {
+        return value(context, ONLY_WHERE_OPEN).equals(Optional.of("true"));
+    }
+
+    /** Returns the label of the check that names the nodes which get the change last. */
+    public static Optional<String> lastByCheck(StepContext context) {
+        return value(context, LAST_BY_CHECK);
+    }
+
+    private static Optional<String> value(StepContext context, String property) {
+        return Optional.ofNullable(context.inputs().get(MARK + property))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
     }
 
     private static List<String> phrases(StepContext context, String property) {

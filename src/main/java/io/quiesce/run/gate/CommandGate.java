@@ -6,6 +6,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -22,7 +23,7 @@ import org.springframework.stereotype.Component;
  * <ol>
  *   <li><b>Read-only run.</b> A plan-only run or a status run sends no change.
  *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it. A runbook without one needs no
- *       approval, unless the next check refuses it.
+ *       approval, unless the next check refuses it. A run with {@code notBefore} also waits for its time, its lock and fresh checks.
  *   <li><b>Release.</b> A cluster that needs a second person gets nothing from an edited runbook until a second person
  *       has released that version, and no change from an edited one that has no approval.
  *   <li><b>Plan.</b> The approved plan is unaltered and has the command; see {@link PlanCheck}.
@@ -48,6 +49,7 @@ public final class CommandGate {
     private final PlanCheck planCheck;
     private final MachineCheck patchGuard;
     private final MachineCheck sameMachines;
+    private final WaitingRuns waitingRuns;
 
     CommandGate(
             ReadOnlyRuns readOnlyRuns,
@@ -57,7 +59,8 @@ public final class CommandGate {
             RunbookTerms runbooks,
             PlanCheck planCheck,
             @Qualifier("patchGuard") MachineCheck patchGuard,
-            @Qualifier("sameMachines") MachineCheck sameMachines) {
+            @Qualifier("sameMachines") MachineCheck sameMachines,
+            WaitingRuns waitingRuns) {
         this.readOnlyRuns = readOnlyRuns;
         this.readOnlyStop = readOnlyStop;
         this.plans = plans;
@@ -66,6 +69,7 @@ public final class CommandGate {
         this.planCheck = planCheck;
         this.patchGuard = patchGuard;
         this.sameMachines = sameMachines;
+        this.waitingRuns = waitingRuns;
     }
 
     /**
@@ -141,6 +145,10 @@ public final class CommandGate {
 
         private void requireApproval() {
             String runId = context.runId();
+            if (waitingRuns.of(runId).isPresent()) {
+                throw GateRefusal.PLAN_NOT_APPROVED.because(
+                        "This step would change a host, but the run is approved for a later time. The change was not sent. Draw the step after Recheck plan if old.");
+            }
             if (plans.approvers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
                 return;
             }

@@ -9,6 +9,9 @@ public interface Battery {
     /** Returns when the power of this cluster, or of its site, failed; empty unless it is still out. */
     Optional<Instant> since(String cluster);
 
+    /** Returns when a power failure of this cluster, or of its site, was last reported. It may be over. */
+    Optional<Instant> lastReport(String cluster);
+
     /** Whether a power failure is ending this run or its series, to make room for the shutdown. */
     boolean mustYield(String runId);
 

@@ -93,7 +93,7 @@ public final class Leases {
     public void leaveOut(Lease lease, Collection<String> names) {
         Map<String, String> settings = new HashMap<>(lease.settings());
         settings.put(Lease.LEAVE_OUT, String.join(", ", names));
-        transcript.write(() -> Stream.of("lease", "read_only_run")
+        transcript.write(() -> Stream.of("lease", "read_only_run", "waiting_run")
                 .forEach(table -> jdbc.sql("update %s set settings = ? where root_id = ?".formatted(table))
                         .params(Json.write(settings), lease.runId())
                         .update()));
@@ -181,9 +181,9 @@ public final class Leases {
     }
 
     /**
-     * The cluster and the start values of a run that holds the lock, or of a {@link ReadOnlyRun}.
+     * The cluster and the start values of a run that holds the lock, of a {@link ReadOnlyRun}, or of a {@link WaitingRun}.
      *
-     * @throws IllegalStateException if the run is neither
+     * @throws IllegalStateException if the run is none of these
      */
     public Lease ofRun(String runId) {
         return ofAnyRun(runId)
@@ -193,10 +193,16 @@ public final class Leases {
 
     /** Like {@link #ofRun}, but returns empty where that throws. */
     public Optional<Lease> ofAnyRun(String runId) {
-        return ofRunIfAny(runId).or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
+        return ofRunIfAny(runId)
+                .or(() -> withoutLock("read_only_run", runId))
+                .or(() -> withoutLock("waiting_run", runId));
+    }
+
+    private Optional<Lease> withoutLock(String table, String runId) {
+        return jdbc.sql("select * from %s where root_id = ?".formatted(table))
                 .param(runId)
                 .query(Leases::read)
-                .optional());
+                .optional();
     }
 
     /** Returns empty unless the run holds the cluster lock. */

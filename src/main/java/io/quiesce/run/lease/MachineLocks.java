@@ -47,12 +47,12 @@ public final class MachineLocks {
     }
 
     /**
-     * Locks all of these machines for a run, or none of them. A {@link ReadOnlyRun} locks none, and is never refused.
+     * Locks all of these machines for a run, or none of them. A run that works without the cluster lock locks none, and is never refused.
      *
      * @return for each node whose machine another run holds, a sentence that names that run; empty on success
      */
     public Map<String, String> take(String runId, Collection<SeenMachine> machines) {
-        if (isReadOnly(runId)) {
+        if (worksWithoutLock(runId)) {
             return Map.of();
         }
         for (int tried = 1; ; tried++) {
@@ -66,12 +66,12 @@ public final class MachineLocks {
         }
     }
 
-    private boolean isReadOnly(String runId) {
-        return jdbc.sql("select count(*) from read_only_run where root_id = ?")
-                        .param(runId)
-                        .query(Long.class)
-                        .single()
-                > 0;
+    private boolean worksWithoutLock(String runId) {
+        String sql =
+                """
+                select (select count(*) from read_only_run where root_id = :run)
+                    + (select count(*) from waiting_run where root_id = :run and not has_lock)""";
+        return jdbc.sql(sql).param("run", runId).query(Long.class).single() > 0;
     }
 
     private Map<String, String> tryToTake(String runId, Collection<SeenMachine> machines) {

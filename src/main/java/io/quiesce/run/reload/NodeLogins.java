@@ -71,6 +71,7 @@ final class NodeLogins {
                 new SshAccess(login.user(), ssh.options(), ssh.jump(), ssh.sudo()),
                 node.power(),
                 node.facts(),
-                node.reboot());
+                node.reboot(),
+                node.silence());
     }
 }

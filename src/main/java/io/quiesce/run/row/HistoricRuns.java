@@ -104,8 +104,9 @@ final class HistoricRuns {
         boolean isDeleted = why != null || "EXTERNALLY_TERMINATED".equals(root.getString("STATE_"));
         RunState state = isDeleted ? RunState.deleted : RunState.ended;
         if (root.getString("aborted_by") != null) {
-            String ending = "Aborted by %s: %s".formatted(root.getString("aborted_by"), root.getString("abort_reason"));
-            return new Result(state, RunRow.ABORTED, ending);
+            String outcome = RunRow.outcomeOfAbortBy(root.getString("aborted_by"));
+            String label = outcome.equals(RunRow.MISSED) ? outcome : "Aborted by " + root.getString("aborted_by");
+            return new Result(state, outcome, label + ": " + root.getString("abort_reason"));
         }
         if (isDeleted) {
             return new Result(state, null, why == null ? "Deleted" : "Deleted: " + why);

@@ -1,5 +1,6 @@
 package io.quiesce.run.row;
 
+import io.quiesce.core.basics.Starter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,6 +32,14 @@ public record RunRow(
 
     /** The outcome of an aborted run whose diagram has no abort handler. */
     public static final String ABORTED = "Aborted";
+
+    /** The outcome of a run that was to start later, and could not begin in time. */
+    public static final String MISSED = "Missed";
+
+    /** The schedule ends a run only if that has missed its time. */
+    public static String outcomeOfAbortBy(String person) {
+        return person.equals(Starter.SCHEDULE) ? MISSED : ABORTED;
+    }
 
     /** Returns the cluster's part of a business key. */
     public static String clusterOf(String place) {

@@ -4,6 +4,7 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.List;
@@ -98,16 +99,19 @@ public final class DeployedDiagram {
 
     private Drawn read(String definitionId) {
         ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
+        Map<String, FileText> files = filesOf(definitionId);
         return new Drawn(
                 definition.getName() == null ? definition.getKey() : definition.getName(),
-                DrawnRunbook.of(definition.getKey(), filesOf(definitionId), shippedFiles(), steps));
+                DrawnRunbook.of(definition.getKey(), files, shippedFilesFor(files), steps));
     }
 
     /** Reads those in the jar, because an editor can change the folder that overrides them. */
-    private static Map<String, FileText> shippedFiles() {
+    private static Map<String, FileText> shippedFilesFor(Map<String, FileText> deployed) {
+        List<String> texts = deployed.values().stream().map(FileText::text).toList();
+        Map<String, String> scripts = ScriptStack.scriptsFor(texts, RunbookFiles.scriptsInJar());
         Map<String, FileText> files = new TreeMap<>();
-        RunbookFiles.diagramsInJar().texts().forEach((name, text) -> files.put(name, FileText.of(text)));
-        RunbookFiles.scriptsInJar().forEach((name, text) -> files.put(ScriptFiles.PLACE + name, FileText.of(text)));
+        RunbookFiles.diagramsInJar(scripts).texts().forEach((name, text) -> files.put(name, FileText.of(text)));
+        scripts.forEach((name, text) -> files.put(ScriptFiles.PLACE + name, FileText.of(text)));
         return files;
     }
 }

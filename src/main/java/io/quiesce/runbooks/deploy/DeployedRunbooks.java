@@ -55,6 +55,18 @@ final class DeployedRunbooks {
                 .optional();
     }
 
+    /** Returns the id of the latest definition of each process that is named after the stack. */
+    List<String> latestVersionsOf(String stack) {
+        String sql =
+                """
+                select id from %1$s d where process like ? and tenant is null
+                and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
+        return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS))
+                .param(stack + "-%")
+                .query((row, index) -> row.getString(1))
+                .list();
+    }
+
     /** Returns the ids of the processes whose latest version people can start. */
     List<String> startableIds() {
         String sql =

@@ -8,6 +8,7 @@ import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent;
 import io.quiesce.runbooks.folder.FolderFiles;
 import io.quiesce.runbooks.folder.Runbook;
+import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.DeploymentRules;
@@ -136,7 +137,9 @@ public final class DeploymentCheck implements Deployer {
                 .map(file -> file.getValue().text())
                 .toList();
         new ScriptFiles(files)
-                .completion(diagrams, shipped.readScripts().texts())
+                .completion(
+                        diagrams,
+                        ScriptStack.scriptsFor(diagrams, shipped.readScripts().texts()))
                 .forEach((name, text) -> {
                     ResourceEntity resource = resource(name, text);
                     resource.setDeploymentId(deployment.getId());

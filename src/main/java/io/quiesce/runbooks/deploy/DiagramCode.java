@@ -15,6 +15,14 @@ public enum DiagramCode implements FindingCode {
             "added",
             "rerouted"),
     SCRIPT_DIFFERS_FROM_SHIPPED("This script differs from the shipped one."),
+    HOOK_NOT_DRAWN(
+            "The inventory has a hook for {nodes}, and this runbook does not run it. It lacks a step with the command {command}.",
+            "nodes",
+            "command"),
+    STARTS_LATER(
+            "The run starts at {notBefore}, after fresh checks. Until then it holds no lock. It ends as missed unless it has begun by {missedAt}.",
+            "notBefore",
+            "missedAt"),
     TOO_MANY_STEPS(
             "With its phases the runbook has more than {maximum} steps, which is the maximum for a plan.", "maximum"),
     INVALID_NODES("{reason}", "reason"),

@@ -6,6 +6,7 @@ import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.FormLists;
 import java.util.HashMap;
@@ -32,9 +33,7 @@ public record RunbookContent(Map<String, FileText> files) {
         static final Map<String, String> SCRIPTS =
                 ShippedFiles.inJar().readScripts().texts();
 
-        static final Set<String> DIAGRAMS_AND_FORMS = Stream.of(
-                        ShippedFiles.inJar().readDiagrams(),
-                        ShippedFiles.inJar().readForms())
+        static final Set<String> DIAGRAMS_AND_FORMS = Stream.of(RunbookFiles.diagramsInJar(), RunbookFiles.formsInJar())
                 .flatMap(files -> files.texts().entrySet().stream())
                 .map(file -> digest(file.getKey(), file.getValue()))
                 .collect(Collectors.toUnmodifiableSet());

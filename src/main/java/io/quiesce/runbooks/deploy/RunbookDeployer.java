@@ -7,10 +7,12 @@ import io.quiesce.runbooks.folder.FolderRefusal;
 import io.quiesce.runbooks.folder.ProcessFiles;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -31,6 +33,7 @@ public final class RunbookDeployer implements SmartLifecycle {
     private final RunbookDeployments deployments;
     private final NotDeployed notDeployed;
     private final Inventory inventory;
+    private final ShippedStacks stacks;
     private volatile boolean started;
 
     /** The shipped files count as they were at the start. */
@@ -43,12 +46,14 @@ public final class RunbookDeployer implements SmartLifecycle {
             WatchedFolder watched,
             RunbookDeployments deployments,
             NotDeployed notDeployed,
-            Inventory inventory) {
+            Inventory inventory,
+            ShippedStacks stacks) {
         this.shipped = shipped;
         this.watched = watched;
         this.deployments = deployments;
         this.notDeployed = notDeployed;
         this.inventory = inventory;
+        this.stacks = stacks;
     }
 
     @Override
@@ -76,8 +81,7 @@ public final class RunbookDeployer implements SmartLifecycle {
 
     /** Returns the stacks that the shipped runbooks name, whether the inventory has them or not. */
     public List<String> shippedStacks() {
-        return shippedRunbooks.stream()
-                .flatMap(runbook -> runbook.stack().stream())
+        return Stream.concat(shippedRunbooks.stream().flatMap(runbook -> runbook.stack().stream()), stacks.names())
                 .distinct()
                 .toList();
     }
@@ -91,12 +95,16 @@ public final class RunbookDeployer implements SmartLifecycle {
         refused.addAll(forms.faults());
         refused.addAll(scripts.faults());
         refused.addAll(processes.faults());
-        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts());
+        List<Runbook> all = Runbook.among(
+                processes.diagrams(),
+                forms.texts(),
+                ScriptStack.scriptsFor(processes.diagrams().values(), scripts.texts()));
         if (all.isEmpty() && refused.isEmpty()) {
             throw new IllegalStateException(
                     "there is no runbook in " + shipped.folder().toAbsolutePath());
         }
         shippedRunbooks = all;
+        stacks.offer(processes.diagrams(), forms.texts(), scripts.texts());
         shippedFaults = refused;
         deploy(watched::deployAtStart);
     }
@@ -104,7 +112,13 @@ public final class RunbookDeployer implements SmartLifecycle {
     private void deploy(Runnable watchedFolder) {
         Set<String> inWatchedFolder = watched.runbooks();
         List<FolderRefusal> refused = new ArrayList<>(shippedFaults);
-        List<Runbook> runbooks = shippedRunbooks.stream().filter(this::isOfUse).toList();
+        List<Runbook> runbooks = new ArrayList<>(shippedRunbooks.stream()
+                .filter(runbook -> runbook.isOfUseIn(inventory))
+                .toList());
+        for (Runbook made : stacks.runbooks(refused)) {
+            runbooks.removeIf(other -> other.id().equals(made.id()));
+            runbooks.add(made);
+        }
         // shipped runbooks go first, because those in the watched folder may call them
         runbooks.stream()
                 .filter(runbook -> !inWatchedFolder.contains(runbook.id()))
@@ -117,17 +131,6 @@ public final class RunbookDeployer implements SmartLifecycle {
         notDeployed.replace(Door.SHIPPED, refused);
         StacksWithoutRunbook.sentences(inventory, deployments.startableIds(), shippedStacks())
                 .forEach(sentence -> log.warn("{}", sentence));
-    }
-
-    /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
-    private boolean isOfUse(Runbook runbook) {
-        if (runbook.needsSite()) {
-            return !inventory.sites().isEmpty();
-        }
-        return runbook.stack()
-                .map(word -> inventory.clusters().stream()
-                        .anyMatch(cluster -> cluster.stack().id().equals(word)))
-                .orElse(true);
     }
 
     private void settle(Runbook runbook, DeploymentOutcome outcome, List<FolderRefusal> refused) {

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.folder.FolderFileContent;
 import io.quiesce.runbooks.folder.FolderFiles;
 import io.quiesce.runbooks.folder.FolderRefusal;
 import io.quiesce.runbooks.folder.FolderRunbook;
@@ -34,6 +36,7 @@ final class WatchedFolder {
     private final ShippedFiles shipped;
     private final RunbookDeployments deployments;
     private final NotDeployed notDeployed;
+    private final Inventory inventory;
 
     /** The file digests of the last poll; empty before the first poll. */
     private Optional<Map<String, String>> lastPoll = Optional.empty();
@@ -55,17 +58,19 @@ final class WatchedFolder {
             @Value("${quiesce.runbooks:}") String folder,
             ShippedFiles shipped,
             RunbookDeployments deployments,
-            NotDeployed notDeployed) {
+            NotDeployed notDeployed,
+            Inventory inventory) {
         this.folder = folder.isBlank() ? Optional.empty() : Optional.of(FolderFiles.require(folder));
         this.shipped = shipped;
         this.deployments = deployments;
         this.notDeployed = notDeployed;
+        this.inventory = inventory;
     }
 
     /** Returns the ids of the runbooks in the folder, whether they can be deployed or not. */
     synchronized Set<String> runbooks() {
         return read().stream()
-                .flatMap(files -> shipped.completing(files).runbooks().stream())
+                .flatMap(files -> runbooksIn(files).runbooks().stream())
                 .map(candidate -> candidate.runbook().id())
                 .collect(Collectors.toSet());
     }
@@ -124,8 +129,27 @@ final class WatchedFolder {
         }
     }
 
-    private FolderRunbooks dealWith(FolderFiles files) {
+    /** People copy all shipped scripts, so a stack that no cluster has is no fault. */
+    private FolderRunbooks runbooksIn(FolderFiles files) {
         FolderRunbooks found = shipped.completing(files);
+        return new FolderRunbooks(
+                found.runbooks().stream()
+                        .filter(one -> !one.isMadeFromScripts() || one.runbook().isOfUseIn(inventory))
+                        .toList(),
+                found.faults());
+    }
+
+    /** Returns the texts of the folder's diagrams, forms and scripts, by their paths in it. */
+    synchronized Map<String, String> texts() {
+        Map<String, String> texts = new TreeMap<>();
+        read().ifPresent(files -> files.contents()
+                .forEach((path, content) ->
+                        texts.put(path, content instanceof FolderFileContent.DecodedText text ? text.text() : "")));
+        return texts;
+    }
+
+    private FolderRunbooks dealWith(FolderFiles files) {
+        FolderRunbooks found = runbooksIn(files);
         Map<String, String> nowSettled = new TreeMap<>();
         List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
         boolean complete = true;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The text of a script with the line ends of Unix, and what its comments declare. Pure. */
-record ScriptText(String text) {
+public record ScriptText(String text) {
 
     private static final int MAX_SENTENCE = 200;
 
@@ -21,7 +21,7 @@ record ScriptText(String text) {
     /** A program there is called by its name, since distributions disagree on which of the two holds it. */
     private static final Pattern SYSTEM_FOLDER = Pattern.compile("^(/usr)?/bin/(?=[^/]+$)");
 
-    ScriptText {
+    public ScriptText {
         text = text.contains("\n") ? text.replace("\r\n", "\n") : text.replace('\r', '\n');
     }
 
@@ -42,7 +42,7 @@ record ScriptText(String text) {
     }
 
     /** Returns the file names after {@code # uses:}, as they are written. */
-    List<String> uses() {
+    public List<String> uses() {
         return USES.matcher(text)
                 .results()
                 .flatMap(line -> words(line.group(1).replace(',', ' ')))

@@ -54,16 +54,18 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
 
     /** Returns those of the files that belong to the stacks whose names begin the ids of the diagram's processes. */
     static Stream<String> neededBy(String diagram, ScriptFiles files) {
-        return PROCESS_ID
-                .matcher(diagram)
-                .results()
-                .flatMap(id -> possibleStacks(id.group(1)))
+        return stacksOf(diagram)
                 .flatMap(stack ->
                         files
                                 .namesIn(
                                         folderOf(stack),
                                         MAY_STOP.asMatchPredicate().or(DESCRIPTION::equals))
                                 .stream());
+    }
+
+    /** Returns each name of a stack that could begin the id of one of the diagram's processes. */
+    public static Stream<String> stacksOf(String diagram) {
+        return PROCESS_ID.matcher(diagram).results().flatMap(id -> possibleStacks(id.group(1)));
     }
 
     /** The name of a stack may have hyphens itself. */

@@ -2,5 +2,10 @@ package io.quiesce.runbooks.folder;
 
 import java.util.Map;
 
-/** A runbook with all that it needs. {@code files} holds only those of its files that are in the watched folder. */
-public record FolderRunbook(Runbook runbook, Map<String, String> files) {}
+/**
+ * A runbook with all that it needs.
+ *
+ * @param files only those of its files that are in the watched folder
+ * @param isMadeFromScripts whether the folder has its stack's scripts, and no diagram for it
+ */
+public record FolderRunbook(Runbook runbook, Map<String, String> files, boolean isMadeFromScripts) {}

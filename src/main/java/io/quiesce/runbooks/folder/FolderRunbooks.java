@@ -6,6 +6,7 @@ import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
     static FolderRunbooks of(
             FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
         return DiagramText.parsingOnce(
-                () -> new FolderMerge(folder, new FolderScripts(folder, scripts)).runbooks(diagrams, forms));
+                () -> new FolderMerge(folder, scripts, diagrams.values()).runbooks(diagrams, forms));
     }
 
     /** Merges the folder's files with the shipped files. */
@@ -49,8 +50,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         private final Map<String, String> usable = new TreeMap<>();
         private final List<FolderRefusal> faults = new ArrayList<>();
 
-        FolderMerge(FolderFiles files, FolderScripts scripts) {
-            this.scripts = scripts;
+        FolderMerge(FolderFiles files, Map<String, String> shippedScripts, Collection<String> shippedDiagrams) {
             this.folder = files.folder();
             Map<String, List<Map.Entry<String, FolderFileContent>>> byName = files.contents().entrySet().stream()
                     .filter(file -> FolderFiles.scriptName(file.getKey()).isEmpty())
@@ -68,6 +68,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                 }
             });
             leaveOutCopies();
+            this.scripts = new FolderScripts(files, shippedScripts, usable.values(), shippedDiagrams);
         }
 
         private void fault(String file, String why) {
@@ -92,6 +93,16 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         FolderRunbooks runbooks(Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
             Map<String, String> diagrams = new TreeMap<>(shippedDiagrams);
             Map<String, String> forms = new TreeMap<>(shippedForms);
+            for (ScriptStack stack : scripts.stacks()) {
+                diagrams.putAll(stack.diagrams());
+                forms.putAll(stack.forms());
+            }
+            Map<String, String> uneditedDiagrams = Map.copyOf(diagrams);
+            Map<String, String> uneditedForms = Map.copyOf(forms);
+            scripts.ownStacks().forEach(stack -> stack.refusal(folder).ifPresent(faults::add));
+            Set<String> made = scripts.ownStacks().stream()
+                    .flatMap(stack -> stack.diagrams().keySet().stream())
+                    .collect(Collectors.toSet());
             diagrams.keySet().removeAll(names);
             diagrams.values().removeIf(xml -> DiagramText.process(xml).map(Process::getId).stream()
                     .anyMatch(ids::contains));
@@ -104,10 +115,15 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
             List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all()).stream()
                     // a runbook with an unreadable diagram has its file name as its id
-                    .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
-                    .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))
+                    .filter(runbook -> ids.contains(runbook.id())
+                            || names.contains(runbook.id())
+                            || made.contains(runbook.id() + ".bpmn"))
+                    .map(runbook -> new FolderRunbook(
+                            runbook,
+                            ofFolder(runbook),
+                            !ids.contains(runbook.id()) && made.contains(runbook.id() + ".bpmn")))
                     .toList();
-            reportUnused(found, shippedDiagrams, shippedForms);
+            reportUnused(found, uneditedDiagrams, uneditedForms);
             faults.addAll(scripts.unused(found, UNUSED));
             return new FolderRunbooks(withUsableScripts(found), faults);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The scripts of the watched folder, over the shipped ones. Pure. */
 final class FolderScripts {
@@ -21,10 +22,43 @@ final class FolderScripts {
     /** Why a file cannot be used, by its name. It counts only for the runbooks that need the file. */
     private final Map<String, String> faults = new TreeMap<>();
 
-    FolderScripts(FolderFiles files, Map<String, String> shipped) {
+    private final List<ScriptStack> ownStacks;
+
+    /** @param diagrams those of the folder */
+    FolderScripts(
+            FolderFiles files,
+            Map<String, String> shipped,
+            Collection<String> diagrams,
+            Collection<String> shippedDiagrams) {
         this.folder = files.folder();
-        this.shipped = shipped;
         files.contents().forEach((path, content) -> FolderFiles.scriptName(path).ifPresent(name -> add(name, content)));
+        Map<String, String> present = new TreeMap<>(own);
+        faults.keySet().forEach(name -> present.put(name, ""));
+        this.ownStacks = ScriptStack.among(
+                present,
+                Stream.concat(diagrams.stream(), shippedDiagrams.stream()).toList());
+        this.shipped = ScriptStack.scriptsFor(diagrams, shipped);
+        // a stack in the folder is whole, and gets nothing from a shipped one of its name
+        ownStacks.forEach(stack -> this.shipped.keySet().removeIf(name -> name.startsWith(stack.folder())));
+        shipped.forEach((name, text) -> {
+            if (own.containsKey(name)) {
+                this.shipped.put(name, text);
+            }
+        });
+    }
+
+    /** Returns the stacks whose {@code stack.yml} is in the folder. */
+    List<ScriptStack> ownStacks() {
+        return ownStacks;
+    }
+
+    /** Also has the shipped stacks from which a diagram of the folder was made. */
+    List<ScriptStack> stacks() {
+        return Stream.concat(
+                        ScriptStack.among(shipped, List.of()).stream().filter(stack -> ownStacks.stream()
+                                .noneMatch(other -> other.name().equals(stack.name()))),
+                        ownStacks.stream())
+                .toList();
     }
 
     private void add(String name, FolderFileContent content) {
@@ -69,6 +103,7 @@ final class FolderScripts {
     /** Reports each edited copy of a shipped script, and each file of a stack, that takes no effect. Other unused files are nobody's loss. */
     List<FolderRefusal> unused(List<FolderRunbook> runbooks, String why) {
         return own.keySet().stream()
+                .filter(name -> ownStacks.stream().noneMatch(stack -> name.startsWith(stack.folder())))
                 .filter(name ->
                         shipped.containsKey(name) ? !shipped.get(name).equals(own.get(name)) : StackFiles.isOne(name))
                 .filter(name -> runbooks.stream().noneMatch(one -> one.files().containsKey(ScriptFiles.PLACE + name)))

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -122,5 +123,15 @@ public record Runbook(
                         model.getModelElementsByType(StartEvent.class).stream().map(StartEvent::getCamundaFormRef),
                         model.getModelElementsByType(UserTask.class).stream().map(UserTask::getCamundaFormRef))
                 .filter(Objects::nonNull);
+    }
+
+    /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
+    public boolean isOfUseIn(Inventory inventory) {
+        if (needsSite) {
+            return !inventory.sites().isEmpty();
+        }
+        return stack.map(word -> inventory.clusters().stream()
+                        .anyMatch(cluster -> cluster.stack().id().equals(word)))
+                .orElse(true);
     }
 }

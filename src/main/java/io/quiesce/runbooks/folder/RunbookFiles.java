@@ -46,13 +46,24 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         }
     }
 
-    /** Reads the diagrams in the jar, whatever folder overrides them. */
+    /** Reads the forms in the jar, with those of its stacks from scripts. */
+    public static RunbookFiles formsInJar() {
+        Map<String, String> texts = new TreeMap<>(inJar("forms", FileKind.FORM).texts());
+        ScriptStack.among(scriptsInJar(), List.of()).forEach(stack -> texts.putAll(stack.forms()));
+        return new RunbookFiles(texts, List.of());
+    }
+
+    /** Reads the diagrams in the jar, with those of its stacks from scripts, whatever folder overrides them. */
     public static RunbookFiles diagramsInJar() {
-        try {
-            return inJar("processes", FileKind.DIAGRAM);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the diagrams in the jar cannot be read", e);
-        }
+        return diagramsInJar(scriptsInJar());
+    }
+
+    /** Like {@link #diagramsInJar()}, with only the stacks that these scripts have. */
+    public static RunbookFiles diagramsInJar(Map<String, String> scripts) {
+        Map<String, String> texts =
+                new TreeMap<>(inJar("processes", FileKind.DIAGRAM).texts());
+        ScriptStack.among(scripts, List.of()).forEach(stack -> texts.putAll(stack.diagrams()));
+        return new RunbookFiles(texts, List.of());
     }
 
     /** Reads the scripts in the jar, by the names that commands use. */
@@ -110,15 +121,19 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         return new RunbookFiles(texts, faults);
     }
 
-    private static RunbookFiles inJar(String name, FileKind kind) throws IOException {
+    static RunbookFiles inJar(String name, FileKind kind) {
         String ending = kind == FileKind.DIAGRAM ? ".bpmn" : ".form";
         Map<String, String> texts = new TreeMap<>();
-        for (Resource resource :
-                new PathMatchingResourcePatternResolver().getResources("classpath*:/" + name + "/*" + ending)) {
-            String file = resource.getFilename();
-            if (file != null) {
-                texts.put(file, resource.getContentAsString(StandardCharsets.UTF_8));
+        try {
+            for (Resource resource :
+                    new PathMatchingResourcePatternResolver().getResources("classpath*:/" + name + "/*" + ending)) {
+                String file = resource.getFilename();
+                if (file != null) {
+                    texts.put(file, resource.getContentAsString(StandardCharsets.UTF_8));
+                }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the folder " + name + " of the jar cannot be read", e);
         }
         return new RunbookFiles(texts, List.of());
     }

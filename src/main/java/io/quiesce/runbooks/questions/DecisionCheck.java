@@ -161,7 +161,7 @@ public final class DecisionCheck {
     private void askRules(
             String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person, boolean isAlone) {
         Question question = question(task);
-        Optional<Lease> lease = leases.ofRunIfAny(runId);
+        Optional<Lease> lease = leases.ofAnyRun(runId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person), same);
         String runbook = lease.map(Lease::runbook).orElse("");
         for (DecisionRule rule : rules) {

@@ -56,7 +56,7 @@ public final class KeptForce {
         }
         String runId = TaskRun.of(task);
         Map<String, TypedValue> overrides = new TreeMap<>();
-        leases.ofRunIfAny(runId)
+        leases.ofAnyRun(runId)
                 .map(Lease::cluster)
                 .ifPresent(cluster -> overrides.put("cluster", Variables.stringValue(cluster)));
         text(task).ifPresent(text -> overrides.put(FORCE, json(text)));

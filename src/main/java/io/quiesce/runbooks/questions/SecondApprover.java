@@ -63,7 +63,7 @@ final class SecondApprover {
     }
 
     private Optional<RunStarter> starter(String runId) {
-        return leases.ofRunIfAny(runId)
+        return leases.ofAnyRun(runId)
                 .filter(lease -> rules.of(lease.cluster()).secondPerson())
                 .map(lease -> new RunStarter(Respondent.named(lease.person(), identity.getObject())));
     }

@@ -157,7 +157,7 @@ public final class TaskQuestions {
             OfferedChoice choice, TaskEntity task, Optional<DecisionScope> failure, Respondent reader) {
         String runId = TaskRun.of(task);
         Question question = DecisionCheck.question(task);
-        String runbook = leases.ofRunIfAny(runId).map(Lease::runbook).orElse("");
+        String runbook = leases.ofAnyRun(runId).map(Lease::runbook).orElse("");
         return rules.stream()
                 .filter(rule -> rule.isFor(question, runbook))
                 .flatMap(rule -> rule

@@ -27,8 +27,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check hosts",
         keywords = {"status", "state"},
-        text = "For a status runbook. Finds out which hosts answer, all at the same time. A silent host counts as "
-                + "off only if its BMC says so, or if a run shut it down. Later checks do not wait for silent hosts.",
+        text =
+                "For a status runbook. Finds out which hosts answer, all at the same time. A silent host counts as "
+                        + "off only if its BMC says so, or if a run shut it down. Later checks do not wait for silent hosts. A host with a needed line is also asked whether it needs a reboot.",
         parts = RestartRemedy.class,
         inputs = {
             @Described.Input(
@@ -57,6 +58,7 @@ final class CheckHosts implements Step {
     private final AbsentHosts absent;
     private final CheckResults results;
     private final OpenChangeProbe openChanges;
+    private final RebootCensus reboots;
 
     CheckHosts(
             @Qualifier("everywhere") FanOut everywhere,
@@ -64,13 +66,15 @@ final class CheckHosts implements Step {
             SeenNodes seen,
             AbsentHosts absent,
             CheckResults results,
-            OpenChangeProbe openChanges) {
+            OpenChangeProbe openChanges,
+            RebootCensus reboots) {
         this.openChanges = openChanges;
         // the sightings are stored after the verdict, which is stricter about "off" than the probe
         this.probe = new PresenceProbe(everywhere, inventory, (target, presence) -> {});
         this.seen = seen;
         this.absent = absent;
         this.results = results;
+        this.reboots = reboots;
     }
 
     @Override
@@ -92,6 +96,7 @@ final class CheckHosts implements Step {
         absent.keep(context.runId(), hosts.off(), hosts.silent());
         results.keep(context.runId(), hosts.all());
         openChanges.refresh(context, absent.answering(context));
+        reboots.take(context, absent.answering(context));
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));
     }
 

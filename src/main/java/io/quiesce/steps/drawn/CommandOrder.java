@@ -15,6 +15,7 @@ import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.execution.HeldActs;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
  *
  * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
  * @param line the command line, with placeholders for the {@code values}
+ * @param hooks the line of each node, if {@code line} stands for a hook of the inventory
  * @param within the time limit, retries included
  * @param acts whether the command changes something; such a command is detached and started only once
  * @param pace how many nodes run it at a time, and the checks before and after
@@ -52,6 +54,7 @@ public record CommandOrder(
         List<Target> targets,
         String line,
         Map<String, List<String>> values,
+        Map<String, String> hooks,
         Duration within,
         boolean acts,
         CommandPace pace,
@@ -74,6 +77,16 @@ public record CommandOrder(
     public CommandOrder {
         targets = List.copyOf(targets);
         values = Map.copyOf(values);
+        hooks = Map.copyOf(hooks);
+    }
+
+    CommandOrder on(List<Target> others) {
+        return new CommandOrder(others, line, values, hooks, within, acts, pace, expected);
+    }
+
+    /** False for a node that lacks the hook which the line stands for. */
+    boolean hasLineFor(Target target) {
+        return !RebootSettings.isHook(line) || hooks.containsKey(target.node());
     }
 
     /**
@@ -88,7 +101,7 @@ public record CommandOrder(
             throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
-        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+        return new CommandOrder(left, line, values, hooks, within, acts, remainingPace, expected);
     }
 
     /** Returns a copy without the hosts that people have skipped, unless only they could give what the run needs. */
@@ -98,7 +111,7 @@ public record CommandOrder(
                 needsOne ? SkippedHosts.candidates(skipped, targets) : SkippedHosts.without(skipped, targets);
         CommandPace remainingPace = new CommandPace(
                 pace.atOnce(), pace.before(), pace.after(), SkippedHosts.candidates(skipped, pace.askedOn()));
-        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+        return new CommandOrder(left, line, values, hooks, within, acts, remainingPace, expected);
     }
 
     /** The command and its checks, as written. */
@@ -110,6 +123,9 @@ public record CommandOrder(
 
     /** Fills in the placeholders of a line for one node. */
     String filled(String line, Target target) {
+        if (RebootSettings.isHook(line)) {
+            return hooks.getOrDefault(target.node(), line);
+        }
 
         try {
             return FilledLine.of(line).forNode(target.node(), values);

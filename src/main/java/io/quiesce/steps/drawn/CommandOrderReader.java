@@ -5,6 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
@@ -12,6 +13,7 @@ import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.RunScope;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,16 @@ final class CommandOrderReader {
         String how = matching("answer", context.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
         Optional<String> keepAs = unlessBlank(context.inputs().get("keepAs")).map(String::strip);
         ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
-        CommandOrder order = new CommandOrder(targets, line, values, within, acts, pace, expected);
+        Map<String, String> hooks = new HashMap<>();
+        if (RebootSettings.isHook(line)) {
+            if (!acts) {
+                throw refusal("'%s' is a change, and the step says that it changes nothing.".formatted(line));
+            }
+            scope.cluster()
+                    .nodes()
+                    .forEach(node -> node.reboot().lineFor(line).ifPresent(hook -> hooks.put(node.name(), hook)));
+        }
+        CommandOrder order = new CommandOrder(targets, line, values, hooks, within, acts, pace, expected);
         // a line that cannot be filled in is refused before the first node gets its command
         for (String sent : order.lines()) {
             targets.forEach(target -> order.filled(sent, target));

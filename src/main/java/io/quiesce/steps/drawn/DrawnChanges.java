@@ -4,7 +4,9 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
@@ -35,9 +38,29 @@ public final class DrawnChanges {
 
     void beforeSending(StepContext context, CommandOrder order, Collection<Target> targets) {
         for (String phrase : ChangeProperties.leaves(context)) {
-            subjects(context, order, targets)
-                    .forEach(node -> changes.open(context, OpenChange.of(node, OpenChange.DRAWN, phrase, phrase)));
+            for (String node : subjects(context, order, targets)) {
+                OpenChange change = OpenChange.of(node, OpenChange.DRAWN, phrase, phrase);
+                // nothing could put back a hook that has no counterpart
+                if (!order.line().equals(RebootSettings.BEFORE_HOOK)
+                        || context.cluster().rebootOf(node).after().isPresent()) {
+                    changes.open(
+                            context,
+                            ChangeProperties.repairedBy(context)
+                                    .map(runbook ->
+                                            change.repairedBy(new Remedy(runbook, node.isEmpty() ? null : node)))
+                                    .orElse(change));
+                }
+            }
         }
+    }
+
+    /** Returns the nodes on which something is open that the step clears. */
+    Set<String> nodesToClear(StepContext context) {
+        List<String> phrases = ChangeProperties.clears(context);
+        return changes.of(context.lease().cluster()).stream()
+                .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
+                .map(OpenChange::node)
+                .collect(Collectors.toSet());
     }
 
     /** @param targets the nodes where the command has ended as expected, and passed its check */

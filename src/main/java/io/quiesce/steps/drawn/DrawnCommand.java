@@ -3,6 +3,7 @@ package io.quiesce.steps.drawn;
 import static io.quiesce.steps.support.StepFailureReason.ANSWERS_DIFFER;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.CommandSpec;
@@ -17,7 +18,6 @@ import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class DrawnCommand {
     private final CommandTurns turns;
     private final PlanCheck plans;
     private final DeployedScripts scripts;
-    private final SkippedHosts skipped;
+    private final CommandTargets targets;
     private final MayStop mayStop;
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
@@ -47,7 +47,7 @@ public final class DrawnCommand {
             CommandTurns turns,
             PlanCheck plans,
             DeployedScripts scripts,
-            SkippedHosts skipped,
+            CommandTargets targets,
             MayStop mayStop,
             DeployedDiagram diagrams,
             SentSteps steps) {
@@ -55,7 +55,7 @@ public final class DrawnCommand {
         this.turns = turns;
         this.plans = plans;
         this.scripts = scripts;
-        this.skipped = skipped;
+        this.targets = targets;
         this.mayStop = mayStop;
         this.diagrams = diagrams;
         this.steps = steps;
@@ -71,12 +71,12 @@ public final class DrawnCommand {
     }
 
     /** Sends the change of an earlier step again, to these nodes together, as the work of the step {@code stopAgain}. */
-    public Outcome repeat(StepContext context, DrawnAct change, List<Target> targets) {
+    public Outcome repeat(StepContext context, DrawnAct change, List<Target> nodes) {
         Map<String, String> inputs = new HashMap<>(change.inputs());
         inputs.keySet().retainAll(Set.of("command", "within", "exitCodes"));
         inputs.put("acts", "yes");
-        inputs.put("nodes", targets.stream().map(Target::node).collect(Collectors.joining(",")));
-        return askUnlessBegun(context, change.name(), targets)
+        inputs.put("nodes", nodes.stream().map(Target::node).collect(Collectors.joining(",")));
+        return askUnlessBegun(context, change.name(), nodes)
                 .orElseGet(() -> send(
                         context.with(inputs),
                         SharedSteps.RUN_COMMAND,
@@ -94,11 +94,17 @@ public final class DrawnCommand {
             return List.of();
         }
         RunScope scope = RunScope.of(context);
+        String command = context.inputs().getOrDefault("command", "").strip();
         List<String> path = steps.pathOf(context.workId());
         return marked.stream()
                 .filter(act -> act.path().equals(path))
                 .flatMap(act -> DrawnDisruption.selectorOf(act).stream())
                 .flatMap(selector -> scope.targets(scope.remainingNodes(selector)).stream())
+                .filter(target -> !RebootSettings.isHook(command)
+                        || scope.cluster()
+                                .rebootOf(target.node())
+                                .lineFor(command)
+                                .isPresent())
                 .toList();
     }
 
@@ -114,10 +120,9 @@ public final class DrawnCommand {
 
     private Outcome send(StepContext context, String bean, UnaryOperator<String> variable, Runnable requirePlanned) {
         RunScope scope = RunScope.of(context);
-        CommandOrder order = CommandOrderReader.read(
-                        context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope))
-                .without(scope.leaveOut())
-                .withoutSkipped(skipped.of(context.runId()));
+        CommandOrder order = targets.narrow(
+                context,
+                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)));
         if (order.targets().isEmpty()) {
             return keepAnswer(context, order, variable, List.of());
         }

@@ -4,6 +4,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
@@ -74,7 +75,7 @@ public final class KnownRunbooks implements Originals {
 
     private static RunbookStartVariables start(Map<String, StartSetting> settings) {
         Set<String> required = new TreeSet<>(StartVariables.ALWAYS);
-        Set<String> optional = new TreeSet<>(Set.of(ReadOnlyStarts.PLAN_ONLY));
+        Set<String> optional = new TreeSet<>(Set.of(ReadOnlyStarts.PLAN_ONLY, WaitingRun.NOT_BEFORE));
         settings.forEach((name, setting) -> (setting.defaultValue() == null ? required : optional).add(name));
         return new RunbookStartVariables(required, optional);
     }
@@ -83,7 +84,7 @@ public final class KnownRunbooks implements Originals {
     Map<String, @Nullable Object> furtherFields(
             String runbook, Map<String, @Nullable Object> given, Set<String> formFields) {
         Set<String> known = new TreeSet<>(StartVariables.ALWAYS);
-        known.add(ReadOnlyStarts.PLAN_ONLY);
+        known.addAll(List.of(ReadOnlyStarts.PLAN_ONLY, WaitingRun.NOT_BEFORE));
         settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
         Map<String, @Nullable Object> further = new TreeMap<>(given);
         further.keySet().removeIf(name -> !formFields.contains(name) || known.contains(name));

@@ -1,6 +1,5 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
@@ -8,14 +7,8 @@ import io.quiesce.inventory.WrittenDuration;
 import io.quiesce.run.series.Pace;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.StartSetting;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +31,7 @@ public record SeriesOptions(Map<String, String> settings) {
     private static final String BATCH_BY = "batchBy";
     private static final String PAUSE_AFTER_FIRST = "pauseAfterFirst";
     private static final String PAUSE_BETWEEN = "pauseBetween";
-    private static final String NOT_AFTER = "notAfter";
+    static final String NOT_AFTER = "notAfter";
 
     private static final int MAX_NODES_TEXT = 2000;
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
@@ -55,7 +48,7 @@ public record SeriesOptions(Map<String, String> settings) {
             PAUSE_BETWEEN,
             new StartSetting("", SeriesOptions::checkedPause),
             NOT_AFTER,
-            new StartSetting("", SeriesOptions::checkedTime));
+            new StartSetting("", SeriesOptions::checkedEnd));
 
     public SeriesOptions {
         settings = Map.copyOf(settings);
@@ -99,7 +92,9 @@ public record SeriesOptions(Map<String, String> settings) {
         return new Pace(
                 isOn(PAUSE_AFTER_FIRST),
                 setting(PAUSE_BETWEEN).map(Duration::parse).orElse(Duration.ZERO),
-                setting(NOT_AFTER).map(text -> instant(text, start)).orElse(null));
+                setting(NOT_AFTER)
+                        .map(text -> TimeWindow.read(NOT_AFTER, text, start))
+                        .orElse(null));
     }
 
     /** Returns the start variables of a child but for cluster and reason: its nodes, and the settings of the stack. */
@@ -157,29 +152,10 @@ public record SeriesOptions(Map<String, String> settings) {
                         .toString();
     }
 
-    private static String checkedTime(String value) {
-        try {
-            if (!value.isEmpty()) {
-                instant(value, Instant.EPOCH);
-            }
-            return value;
-        } catch (DateTimeException unreadable) {
-            throw RequestRefused.wrong(
-                    "The variable 'notAfter' is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
-                            .formatted(value));
+    private static String checkedEnd(String value) {
+        if (!value.isEmpty()) {
+            TimeWindow.read(NOT_AFTER, value, Instant.EPOCH);
         }
-    }
-
-    private static Instant instant(String text, Instant start) {
-        if (!text.contains("-")) {
-            LocalTime time = LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
-            ZonedDateTime begun = start.atZone(TimeFormat.zone());
-            ZonedDateTime today = begun.with(time);
-            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time)).toInstant();
-        }
-        String iso = text.replace(' ', 'T').replaceFirst("T(\\d):", "T0$1:");
-        return iso.matches(".*T[0-9:.]+")
-                ? LocalDateTime.parse(iso).atZone(TimeFormat.zone()).toInstant()
-                : OffsetDateTime.parse(iso).toInstant();
+        return value;
     }
 }

@@ -4,12 +4,16 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
+import io.quiesce.steps.planning.LateStart;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.StartSetting;
+import java.time.Clock;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,21 +28,25 @@ final class StartCheck {
     private final KnownRunbooks runbooks;
     private final DeployedStart deployed;
     private final Inventory inventory;
+    private final Clock clock;
 
-    StartCheck(KnownRunbooks runbooks, DeployedStart deployed, Inventory inventory) {
+    StartCheck(KnownRunbooks runbooks, DeployedStart deployed, Inventory inventory, Clock clock) {
         this.runbooks = runbooks;
         this.deployed = deployed;
         this.inventory = inventory;
+        this.clock = clock;
     }
 
     /**
      * @param furtherFields the values of the fields that an editor added to the start form
      * @param readOnly empty if the run needs the cluster lock
+     * @param window empty if it begins at once
      */
     record CheckedStart(
             StartVariables variables,
             Map<String, @Nullable Object> furtherFields,
-            Optional<ReadOnlyRun.Kind> readOnly) {}
+            Optional<ReadOnlyRun.Kind> readOnly,
+            Optional<TimeWindow> window) {}
 
     /** @throws RequestRefused if the run may not start with these variables */
     CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> variables) {
@@ -52,12 +60,40 @@ final class StartCheck {
         further.keySet().removeAll(ofSteps.keySet());
         Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
         builtIn.keySet().removeAll(further.keySet());
+        Optional<TimeWindow> window = takeWindow(builtIn, ofSteps.containsKey(SeriesOptions.NOT_AFTER));
         StartVariables start = runbooks.checkStart(runbook, builtIn, ofSteps);
-        Optional<String> refusal = refusal(runbook, start, conditions).or(() -> missingPlan(definition, start));
+        Optional<String> refusal = refusal(runbook, start, conditions)
+                .or(() -> missingPlan(definition, start))
+                .or(() -> window.flatMap(any -> cannotWait(definition, conditions)));
         if (refusal.isPresent()) {
             throw RequestRefused.wrong(refusal.get()).ofStart(definition.getName(), start.cluster());
         }
-        return new CheckedStart(start, further, readOnlyKind(runbook, start));
+        Optional<ReadOnlyRun.Kind> readOnly = readOnlyKind(runbook, start);
+        return new CheckedStart(start, further, readOnly, window.filter(any -> readOnly.isEmpty()));
+    }
+
+    /** Takes the window out of the variables. A series keeps its end, as a full time: it begins no node after it. */
+    private Optional<TimeWindow> takeWindow(Map<String, @Nullable Object> variables, boolean isSeries) {
+        String notBefore =
+                Objects.toString(variables.remove(WaitingRun.NOT_BEFORE), "").strip();
+        if (notBefore.isEmpty()) {
+            return Optional.empty();
+        }
+        String notAfter =
+                Objects.toString(variables.remove(SeriesOptions.NOT_AFTER), "").strip();
+        TimeWindow window = TimeWindow.of(notBefore, notAfter, clock.instant());
+        window.notAfter()
+                .filter(any -> isSeries)
+                .ifPresent(end -> variables.put(SeriesOptions.NOT_AFTER, end.toString()));
+        return Optional.of(window);
+    }
+
+    private Optional<String> cannotWait(ProcessDefinition runbook, StartConditions conditions) {
+        return deployed.hasPlan(runbook) && conditions.steps().contains(LateStart.STEP)
+                ? Optional.empty()
+                : Optional.of(
+                        "The variable 'notBefore' is given, but the runbook '%s' cannot wait. It needs a plan, and the step Recheck plan if old after its approval."
+                                .formatted(runbook.getKey()));
     }
 
     private Optional<String> missingPlan(ProcessDefinition runbook, StartVariables start) {

@@ -56,12 +56,14 @@ final class StartRights {
                 throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
             });
         }
-        if (readOnly.isEmpty()
-                && !starter.groups().contains(Starter.POWER_FAILURE)
+    }
+
+    /** @throws RequestRefused if a cluster that the run would lock is on hold */
+    void requireNoHold(Collection<String> groupsOfStarter, Lease lease, Optional<ChildRun> child) {
+        if (!groupsOfStarter.contains(Starter.POWER_FAILURE)
                 && child.filter(this::mustGoOn).isEmpty()) {
             firstHold(lease).ifPresent(hold -> {
-                throw new RequestRefused(RequestRefused.Kind.LOCKED, hold.refusal())
-                        .ofStart(runbook.getName(), lease.cluster());
+                throw new RequestRefused(RequestRefused.Kind.LOCKED, hold.refusal());
             });
         }
     }

@@ -2,8 +2,6 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Site;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
@@ -11,11 +9,10 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.LeaseHeld;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.LockTaken;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.reload.InventoryInForce;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
@@ -24,7 +21,6 @@ import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,10 +40,11 @@ import org.springframework.stereotype.Component;
         name = "Lock cluster",
         keywords = {"lease", "start"},
         version = 3,
-        text = "Validates the start variables and takes the cluster lock. The start is refused if a "
-                + "variable is wrong or another run holds the lock. It must be the first task of a "
-                + "runbook, and is the only step that is not asynchronous. The runbook decides which "
-                + "variables there are. A plan-only run and a status run take no lock.",
+        text =
+                "Validates the start variables and takes the cluster lock. The start is refused if a "
+                        + "variable is wrong or another run holds the lock. It must be the first task of a "
+                        + "runbook, and is the only step that is not asynchronous. The runbook decides which "
+                        + "variables there are. A plan-only run and a status run take no lock, and a run with notBefore takes it at its time.",
         inputs = {
             @Described.Input(
                     name = "cluster",
@@ -135,14 +132,13 @@ final class TakeLease implements JavaDelegate {
     private final ObjectProvider<IdentityService> identity;
     private final Clock clock;
     private final ReadOnlyRuns readOnlyRuns;
-    private final List<LockTaken> listeners;
     private final ChildRuns children;
-    private final Inventory inventory;
     private final InventoryInForce inForce;
     private final SecondPersonStart secondPerson;
     private final StartRights rights;
     private final AuditLog audit;
-    private final SiteClusters siteClusters;
+    private final ClusterLock lock;
+    private final TimedStart timed;
 
     TakeLease(
             StartCheck check,
@@ -152,14 +148,13 @@ final class TakeLease implements JavaDelegate {
             ObjectProvider<IdentityService> identity,
             Clock clock,
             ReadOnlyRuns readOnlyRuns,
-            List<LockTaken> listeners,
             ChildRuns children,
-            Inventory inventory,
             InventoryInForce inForce,
             SecondPersonStart secondPerson,
             StartRights rights,
             AuditLog audit,
-            SiteClusters siteClusters) {
+            ClusterLock lock,
+            TimedStart timed) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -168,13 +163,12 @@ final class TakeLease implements JavaDelegate {
         this.clock = clock;
         this.readOnlyRuns = readOnlyRuns;
         this.children = children;
-        this.listeners = listeners;
-        this.inventory = inventory;
         this.inForce = inForce;
         this.secondPerson = secondPerson;
         this.rights = rights;
         this.audit = audit;
-        this.siteClusters = siteClusters;
+        this.lock = lock;
+        this.timed = timed;
     }
 
     @Override
@@ -194,7 +188,7 @@ final class TakeLease implements JavaDelegate {
                 start.variables().cluster(),
                 start.readOnly().isPresent(),
                 Respondent.current(execution.getProcessEngineServices()));
-        take(execution, definition, start.variables(), start.readOnly());
+        take(execution, definition, start.variables(), start.readOnly(), start.window());
         values.keepStart(runId, start.furtherFields());
     }
 
@@ -218,7 +212,8 @@ final class TakeLease implements JavaDelegate {
             DelegateExecution execution,
             ProcessDefinition runbook,
             StartVariables start,
-            Optional<ReadOnlyRun.Kind> readOnly) {
+            Optional<ReadOnlyRun.Kind> readOnly,
+            Optional<TimeWindow> window) {
         String runId = execution.getProcessInstanceId();
         String cluster = start.cluster();
         Lease lease = new Lease(
@@ -228,10 +223,18 @@ final class TakeLease implements JavaDelegate {
         rights.require(starter, runbook, lease, readOnly, child);
         boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind))
                 .isPresent();
-        readOnly.ifPresentOrElse(
-                kind -> readOnlyRuns.begin(lease, kind, routine), () -> lock(lease, runbook, child, starter));
+        if (readOnly.isPresent()) {
+            readOnlyRuns.begin(lease, readOnly.get(), routine);
+        } else if (window.isPresent()) {
+            timed.schedule(lease, window.get());
+        } else {
+            lock(lease, runbook, child, starter);
+        }
         if (!routine) {
             audit.record(started(lease, runbook, start)
+                    .with(
+                            WaitingRun.NOT_BEFORE,
+                            window.map(its -> its.notBefore().toString()).orElse(""))
                     .with("parent", child.map(ChildRun::parentId).orElse("")));
         }
         transcript.indexStart(runId, start.nodes(), start.reason());
@@ -259,30 +262,10 @@ final class TakeLease implements JavaDelegate {
     }
 
     private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child, Respondent starter) {
-        Optional<Site> site = inventory.site(lease.cluster());
-        // on battery a site does not wait for a busy cluster, but locks it once it is free
-        List<String> clusters = siteClusters.of(lease).stream()
-                .filter(name -> site.isEmpty() || !starter.groups().contains(Starter.IN_ADVANCE) || leases.isFree(name))
-                .toList();
         try {
-            child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
-            site.ifPresent(its -> leases.takeFor(lease, clusters));
-        } catch (LeaseHeld held) {
-            throw new RequestRefused(RequestRefused.Kind.LOCKED, String.valueOf(held.getMessage()))
-                    .ofStart(runbook.getName(), lease.cluster());
-        }
-        Optional<String> overlap = child.isEmpty() ? inForce.overlap(clusters) : Optional.empty();
-        if (overlap.isPresent()) {
-            throw new RequestRefused(RequestRefused.Kind.LOCKED, overlap.get())
-                    .ofStart(runbook.getName(), lease.cluster());
-        }
-        inForce.keepFor(lease);
-        // each cluster learns of one run: of a series over its nodes, or of its own run in a site
-        boolean isOfSite = child.flatMap(
-                        its -> inventory.site(leases.ofRun(its.parentId()).cluster()))
-                .isPresent();
-        if (site.isEmpty() && (child.isEmpty() || isOfSite)) {
-            listeners.forEach(listener -> listener.taken(lease));
+            lock.take(lease, child, starter.groups());
+        } catch (RequestRefused refused) {
+            throw refused.ofStart(runbook.getName(), lease.cluster());
         }
     }
 

@@ -36,7 +36,7 @@ final class NeededPrograms {
     private void add(DrawnAct act, String input, List<String> nodes) {
         Optional<Script> script = act.script(input);
         Set<String> programs = Programs.of(act.input(input));
-        programs.remove(RebootSettings.HEALTH_CHECK);
+        programs.removeIf(RebootSettings::isOfInventory);
         script.ifPresent(one -> {
             String interpreter = one.interpreter().get(0);
             programs.remove(one.name());

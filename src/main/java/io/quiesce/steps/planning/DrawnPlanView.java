@@ -1,6 +1,7 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.DrawnStep;
@@ -56,9 +57,19 @@ final class DrawnPlanView {
         List<PlanRow> past = new ArrayList<>();
         int reboot = ofStack.size() - later;
         List<PlanRow> toCome = new ArrayList<>(ofStack.subList(0, reboot));
-        rows.forEach(row -> (row.status() == RowStatus.TO_COME ? toCome : past).add(row(row, null, true)));
+        List<PlanRow> last = new ArrayList<>();
+        for (DrawnRow row : rows) {
+            // the hooks enclose all that the stack does
+            List<PlanRow> part =
+                    switch (row.permit() == null ? "" : row.permit().step().command()) {
+                        case RebootSettings.BEFORE_HOOK -> past;
+                        case RebootSettings.AFTER_HOOK -> last;
+                        default -> row.status() == RowStatus.TO_COME ? toCome : past;
+                    };
+            part.add(row(row, null, true));
+        }
         toCome.addAll(ofStack.subList(reboot, ofStack.size()));
-        return Stream.concat(past.stream(), toCome.stream()).toList();
+        return Stream.of(past, toCome, last).flatMap(List::stream).toList();
     }
 
     private static PlanRow row(DrawnRow row, @Nullable Integer order, boolean withPlace) {

@@ -7,6 +7,7 @@ import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.plan.AgreedPlan;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -42,7 +44,7 @@ import org.springframework.stereotype.Component;
         text = "Draw it after the approval. A plan younger than quiesce.plan.fresh-for passes at "
                 + "once. For an older one the pre-flight checks run again. If the result needs a new "
                 + "approval, the step updates planView and raises StepFailed: lead that error back to "
-                + "Approve plan.")
+                + "Approve plan. A run with notBefore waits here for its time, and is then checked again.")
 @Component
 final class RenewOldPlan implements Step {
 
@@ -52,6 +54,7 @@ final class RenewOldPlan implements Step {
     private final PlanSettings settings;
     private final RepeatedChecks checks;
     private final PlanCompletion completion;
+    private final LateStart lateStart;
 
     RenewOldPlan(
             Plans plans,
@@ -59,20 +62,39 @@ final class RenewOldPlan implements Step {
             PlanTypes surveys,
             PlanSettings settings,
             RepeatedChecks checks,
-            PlanCompletion completion) {
+            PlanCompletion completion,
+            LateStart lateStart) {
         this.plans = plans;
         this.machines = machines;
         this.surveys = surveys;
         this.settings = settings;
         this.checks = checks;
         this.completion = completion;
+        this.lateStart = lateStart;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        StoredPlan plan = storedPlan(context.runId());
+        Optional<WaitingRun> waiting = lateStart.of(context.runId());
+        if (waiting.isEmpty()) {
+            return check(context, storedPlan(context.runId()), Optional.empty());
+        }
+        return lateStart.awaitLock(context, waiting.get()).orElseGet(() -> {
+            StoredPlan plan = storedPlan(context.runId());
+            boolean isSeenSinceLock = plan.approvedBy() != null
+                    && !plan.madeAt().isBefore(context.lease().takenAt());
+            Outcome outcome = check(context, plan, waiting.filter(any -> !isSeenSinceLock));
+            if (outcome instanceof Outcome.Done) {
+                lateStart.begin(context.runId());
+            }
+            return outcome;
+        });
+    }
+
+    /** @param waited the run, if its plan was approved while it waited for its time */
+    private Outcome check(StepContext context, StoredPlan plan, Optional<WaitingRun> waited) {
         // the plan is unapproved if the engine was killed between the second survey and the end of this step
-        if (plan.approvedBy() != null && isFresh(plan, context.now())) {
+        if (waited.isEmpty() && plan.approvedBy() != null && isFresh(plan, context.now())) {
             return Outcome.done();
         }
         Optional<AgreedPlan> agreed = plan.lastAgreed();
@@ -89,7 +111,7 @@ final class RenewOldPlan implements Step {
         }
         Outcome outcome = survey instanceof ComposedSurvey composed ? composed.repeat(context) : survey.run(context);
         if (outcome instanceof Outcome.Done surveyed) {
-            return renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed));
+            return renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed), waited);
         }
         return outcome instanceof Outcome.Again ? outcome : Outcome.again(Duration.ZERO);
     }
@@ -114,25 +136,37 @@ final class RenewOldPlan implements Step {
         return new Outcome.Done(variables, shown);
     }
 
-    private Outcome renew(StepContext context, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+    private Outcome renew(
+            StepContext context,
+            AgreedPlan agreed,
+            PlanSurvey survey,
+            Outcome.Done surveyed,
+            Optional<WaitingRun> waited) {
         String runId = context.runId();
         PlanDocument fresh = storedPlan(runId).document();
         WholePlan now = fresh.work(survey.plan());
         WholePlan before = agreed.document().work(survey.plan());
         List<PlanChange> changes =
                 new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.document()), ownChecks(fresh)));
+        waited.map(lateStart::eventsSinceStart).ifPresent(changes::addAll);
+        // as in a series, an approval that was given for a later time also covers less
+        BiFunction<WholePlan, WholePlan, List<PlanChange>> rule =
+                waited.isPresent() ? PlanChanges::beyond : PlanChanges::between;
         if (survey instanceof ComposedSurvey composed) {
             changes.addAll(composed.changesOfParts(before.plan(), now.plan()));
-            changes.addAll(PlanChanges.between(
+            changes.addAll(rule.apply(
                     new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
                     new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
         } else {
             // an earlier release listed less of the same diagram, which is no change of the plan
             boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
                     && ReleasedRows.areSame(before.drawn(), now.drawn());
-            changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+            changes.addAll(rule.apply(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
         }
-        String verdict = verdict(agreed, changes.size());
+        String verdict = verdict(
+                agreed,
+                waited.isPresent() ? "made before the run's time" : "older than " + Durations.text(settings.freshFor()),
+                changes.size());
         if (changes.isEmpty()) {
             plans.approve(runId, agreed.by());
             machines.approve(runId);
@@ -150,13 +184,13 @@ final class RenewOldPlan implements Step {
                 .toList();
     }
 
-    private String verdict(AgreedPlan agreed, int changes) {
+    private String verdict(AgreedPlan agreed, String age, int changes) {
         String result = changes == 0
                 ? "The plan still holds."
                 : "%s %s, so a person decides again."
                         .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
-        return "The plan that %s approved was older than %s, so the cluster was surveyed again. %s"
-                .formatted(agreed.by(), Durations.text(settings.freshFor()), result);
+        return "The plan that %s approved was %s, so the cluster was surveyed again. %s"
+                .formatted(agreed.by(), age, result);
     }
 
     private Failure failure(FailureReason reason, String text) {

@@ -42,7 +42,7 @@ public final class RebootNeeded {
     }
 
     /** Returns an answer for each target. It is not read if the node is silent, or has no such command. */
-    static Map<Target, Reading<RebootNeed>> of(StepContext context, Collection<Target> targets) {
+    public static Map<Target, Reading<RebootNeed>> of(StepContext context, Collection<Target> targets) {
         Cluster cluster = context.cluster();
         return targets.isEmpty()
                 ? Map.of()

@@ -1,11 +1,13 @@
 package io.quiesce.steps.survey;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.execution.SentSteps.SentPaths;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.SharedSteps;
@@ -38,6 +40,7 @@ final class ActsOfDiagram implements DrawnActs {
     private final SentSteps sentSteps;
     private final StoppedApplications stopped;
     private final RunbookVersions versions;
+    private final WaitingRuns waiting;
 
     ActsOfDiagram(
             Leases leases,
@@ -46,7 +49,8 @@ final class ActsOfDiagram implements DrawnActs {
             RunValues values,
             SentSteps sentSteps,
             StoppedApplications stopped,
-            RunbookVersions versions) {
+            RunbookVersions versions,
+            WaitingRuns waiting) {
         this.stopped = stopped;
         this.leases = leases;
         this.inventory = inventory;
@@ -54,6 +58,7 @@ final class ActsOfDiagram implements DrawnActs {
         this.values = values;
         this.sentSteps = sentSteps;
         this.versions = versions;
+        this.waiting = waiting;
     }
 
     @Override
@@ -66,6 +71,12 @@ final class ActsOfDiagram implements DrawnActs {
         List<DrawnRow> shipped =
                 DrawnPlanner.plan(runbook.shippedActs(), scope, known).rows();
         List<Finding> findings = new ArrayList<>(plan.findings());
+        waiting.of(runId)
+                .ifPresent(run -> findings.add(Finding.informs(
+                        scope.lease().cluster(),
+                        DiagramCode.STARTS_LATER,
+                        TimeFormat.text(run.notBefore()),
+                        TimeFormat.text(run.missedAt()))));
         runbook.differences().stream().map(ShippedDifferences::finding).forEach(findings::add);
         runbook.editedScripts()
                 .forEach(script -> findings.add(Finding.informs(script, DiagramCode.SCRIPT_DIFFERS_FROM_SHIPPED)));

@@ -75,6 +75,7 @@ public final class DrawnPlanner {
         }
         acts.forEach(planner::expectAnswer);
         acts.stream().filter(act -> SharedSteps.isDrawnStep(act.bean())).forEach(planner::add);
+        planner.warnOfUnusedHooks();
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
         Map<String, List<String>> javaSteps = new HashMap<>();
         acts.stream()
@@ -82,6 +83,22 @@ public final class DrawnPlanner {
                 .filter(bean -> !SharedSteps.isDrawnStep(bean))
                 .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
         return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "");
+    }
+
+    /** A copy of a runbook that is older than the hooks would reboot a node that is still in its load balancer. */
+    private void warnOfUnusedHooks() {
+        for (String hook : List.of(RebootSettings.BEFORE_HOOK, RebootSettings.AFTER_HOOK)) {
+            List<String> nodes = acts.stream()
+                    .filter(act -> act.bean().equals(SharedSteps.REBOOT_HOSTS))
+                    .flatMap(act -> nodesOf(act).stream())
+                    .filter(node -> scope.cluster().rebootOf(node).lineFor(hook).isPresent())
+                    .distinct()
+                    .toList();
+            if (!nodes.isEmpty()
+                    && acts.stream().noneMatch(act -> act.spec().command().equals(hook))) {
+                findings.add(Finding.needsConsent(scope.lease().runbook(), DiagramCode.HOOK_NOT_DRAWN, nodes, hook));
+            }
+        }
     }
 
     private void expectAnswer(DrawnAct act) {
@@ -126,8 +143,10 @@ public final class DrawnPlanner {
 
     private void addRows(DrawnAct act) {
         CommandSpec spec = act.spec();
-        if (spec.kind() == StepKind.check && spec.command().equals(RebootSettings.HEALTH_CHECK)) {
-            addHealthCheck(act);
+        if (spec.kind() == StepKind.check
+                ? spec.command().equals(RebootSettings.HEALTH_CHECK)
+                : RebootSettings.isHook(spec.command())) {
+            addLinesOfInventory(act);
             return;
         }
         switch (act.bean()) {
@@ -174,9 +193,10 @@ public final class DrawnPlanner {
                         change -> addCommand(act, fillIn(change, change.spec().command(), nodesOf(act)), null));
     }
 
-    private void addHealthCheck(DrawnAct act) {
+    private void addLinesOfInventory(DrawnAct act) {
         List<PlannedLine> lines = InventoryLines.of(
-                nodesOf(act), node -> scope.cluster().rebootOf(node).health());
+                nodesOf(act),
+                node -> scope.cluster().rebootOf(node).lineFor(act.spec().command()));
         if (!lines.isEmpty()) {
             addCommand(act, new Sent(words(act, lines), lines, false), null);
         }

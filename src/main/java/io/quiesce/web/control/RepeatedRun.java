@@ -1,5 +1,6 @@
 package io.quiesce.web.control;
 
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnd;
@@ -11,10 +12,12 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.history.HistoricVariableUpdate;
+import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -89,7 +92,7 @@ public final class RepeatedRun {
         return !search.all(later, 1).isEmpty();
     }
 
-    /** Returns the variables that the run was started with. */
+    /** Returns the variables that the run was started with, without a time window: that has passed. */
     public Map<String, Object> values(String runId) {
         Map<String, Object> values = new HashMap<>();
         var query = history.createHistoricDetailQuery()
@@ -100,6 +103,10 @@ public final class RepeatedRun {
         Visitor.bypassingRights(identity, query::list).stream()
                 .map(HistoricVariableUpdate.class::cast)
                 .forEach(given -> values.put(given.getVariableName(), given.getTypedValue()));
+        if (values.remove(WaitingRun.NOT_BEFORE) instanceof TypedValue start
+                && !Objects.toString(start.getValue(), "").isBlank()) {
+            values.remove("notAfter");
+        }
         return values;
     }
 }

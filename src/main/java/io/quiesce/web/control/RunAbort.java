@@ -6,6 +6,7 @@ import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Transcript.PointOfNoReturn;
 import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.web.history.ActivityQueries;
@@ -65,6 +66,7 @@ public final class RunAbort implements RunAborts {
     private final TransactionTemplate transaction;
     private final ReadOnlyRuns readOnly;
     private final ClusterPrivileges privileges;
+    private final WaitingRuns waiting;
 
     RunAbort(
             RuntimeService runtime,
@@ -75,7 +77,8 @@ public final class RunAbort implements RunAborts {
             UndrawnAbort undrawn,
             PlatformTransactionManager transactions,
             ReadOnlyRuns readOnly,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges,
+            WaitingRuns waiting) {
         this.runtime = runtime;
         this.history = history;
         this.identity = identity;
@@ -85,6 +88,7 @@ public final class RunAbort implements RunAborts {
         this.transaction = new TransactionTemplate(transactions);
         this.readOnly = readOnly;
         this.privileges = privileges;
+        this.waiting = waiting;
     }
 
     /**
@@ -165,14 +169,18 @@ public final class RunAbort implements RunAborts {
     }
 
     private void abortAndRecord(String runId, String person, String reason) {
-        // a read-only run has nothing to undo, and its diagram's handler might try
-        if (activityQueries.waitsFor(MESSAGE, runId) && !readOnly.contains(runId)) {
+        // a run without the lock has nothing to undo, and its diagram's handler might try
+        if (activityQueries.waitsFor(MESSAGE, runId) && !hasNoLock(runId)) {
             sendAbort(runId);
         } else {
             undrawn.abort(runId, new RecordedAbort(person, reason));
         }
         transcript.recordDecision(runId, "", WHERE, person, "abort", reason, "{}");
         transcript.note(runId, person, "The run was aborted by %s: %s".formatted(person, reason));
+    }
+
+    private boolean hasNoLock(String runId) {
+        return readOnly.contains(runId) || waiting.isWithoutLock(runId);
     }
 
     /**
@@ -208,7 +216,7 @@ public final class RunAbort implements RunAborts {
 
     /** Returns why an active run cannot be aborted at present; empty if it can. */
     public Optional<String> obstacle(String runId) {
-        if (activityQueries.waitsFor(MESSAGE, runId) || readOnly.contains(runId)) {
+        if (activityQueries.waitsFor(MESSAGE, runId) || hasNoLock(runId)) {
             return Optional.empty();
         }
         if (activityQueries.isAborting(runId)) {

@@ -1,6 +1,9 @@
 package io.quiesce.web.live;
 
 import io.quiesce.run.execution.Work;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.history.ActivityQueries;
@@ -29,6 +32,8 @@ final class RunSummaries {
     private final Work work;
     private final Clock clock;
     private final ActivityQueries activities;
+    private final WaitingRuns waiting;
+    private final Plans approvals;
 
     RunSummaries(
             RunList runs,
@@ -37,7 +42,9 @@ final class RunSummaries {
             StartableRunbooks startable,
             Work work,
             Clock clock,
-            ActivityQueries activities) {
+            ActivityQueries activities,
+            WaitingRuns waiting,
+            Plans approvals) {
         this.runs = runs;
         this.clusters = clusters;
         this.plans = plans;
@@ -45,6 +52,8 @@ final class RunSummaries {
         this.work = work;
         this.clock = clock;
         this.activities = activities;
+        this.waiting = waiting;
+        this.approvals = approvals;
     }
 
     /** @param plan null unless the run waits for its approval or was plan-only */
@@ -62,8 +71,15 @@ final class RunSummaries {
                     .map(answer -> progress.partOf() == null ? answer : answer.withoutButtons());
             if (plan.isPresent()) {
                 ClusterView cluster = forRecord ? ClusterView.NONE : clusters.atPlan(run, plan.get());
-                return new Top(summary.about(plan.get(), planOnly, cluster.button()), cluster, plan.get());
+                RunSummary ofPlan = summary.about(plan.get(), planOnly, cluster.button());
+                return new Top(scheduled(run).map(ofPlan::askingFor).orElse(ofPlan), cluster, plan.get());
             }
+        }
+        Optional<WaitingRun> approved = scheduled(run)
+                .filter(any -> summary.tone() == Tone.work
+                        && !approvals.approvers(List.of(run.id())).isEmpty());
+        if (approved.isPresent()) {
+            return new Top(RunSummary.ofScheduled(run, approved.get()), ClusterView.NONE, null);
         }
         Instant ended = run.ended();
         if (ended == null) {
@@ -85,6 +101,10 @@ final class RunSummaries {
                 ? new RunSummary(summary.tone(), summary.sentence(), "Read below which nodes are left.")
                 : summary;
         return new Top(ofEnd.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
+    }
+
+    private Optional<WaitingRun> scheduled(RunFacts run) {
+        return run.isActive() ? waiting.of(run.id()).filter(its -> !its.hasLock()) : Optional.empty();
     }
 
     /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */

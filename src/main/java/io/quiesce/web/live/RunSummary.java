@@ -2,6 +2,8 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.evidence.SpanKind;
@@ -131,6 +133,24 @@ public record RunSummary(
         String verdict = isReady ? ": the plan could be approved." : ": the plan has warnings.";
         String advice = isReady ? "Nothing." : "Read the warnings. An approver would have to accept them.";
         return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
+    }
+
+    /** Puts the time into the question for an approval. */
+    RunSummary askingFor(WaitingRun run) {
+        String question =
+                headline.replaceFirst("\\?$", ", starting at %s?".formatted(TimeFormat.text(run.notBefore())));
+        return new RunSummary(tone, word, sentence, question, todo, next);
+    }
+
+    /** Summarizes an approved run that waits for its time, or for the cluster lock. */
+    static RunSummary ofScheduled(RunFacts run, WaitingRun waiting) {
+        String sentence = waiting.obstacle().isEmpty()
+                ? "%s: approved, and starts at %s.".formatted(run.place(), TimeFormat.text(waiting.notBefore()))
+                : "%s: waits for the cluster until %s.".formatted(run.place(), TimeFormat.text(waiting.missedAt()));
+        String todo = waiting.obstacle().isEmpty()
+                ? "Nothing. Until then other runs may work on the cluster. Abort cancels this run."
+                : waiting.obstacle();
+        return new RunSummary(Tone.work, "Scheduled", sentence, sentence, todo, null);
     }
 
     private static @Nullable NextRunbook nextOf(@Nullable StartButton button) {

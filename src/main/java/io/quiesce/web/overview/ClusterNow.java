@@ -5,6 +5,7 @@ import io.quiesce.core.facts.ClusterState.Service;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Stack;
+import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunState;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.web.history.RunFacts;
@@ -73,6 +74,9 @@ record ClusterNow(
     static String ending(RunFacts run) {
         if (run.state() != RunState.deleted) {
             return String.valueOf(run.ending());
+        }
+        if (RunRow.MISSED.equals(run.outcome())) {
+            return "A run missed its time";
         }
         return UndrawnAbort.OUTCOME.equals(run.outcome()) ? "A run was aborted" : "A run was deleted";
     }

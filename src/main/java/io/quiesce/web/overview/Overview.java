@@ -3,8 +3,12 @@ package io.quiesce.web.overview;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Cautions;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
@@ -23,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -58,6 +64,8 @@ public final class Overview {
     private final TransactionTemplate oneConnection;
     private final Inventory inventory;
     private final InventoryNotices notices;
+    private final WaitingRuns waitingRuns;
+    private final Plans plans;
 
     Overview(
             ClusterStates states,
@@ -72,7 +80,9 @@ public final class Overview {
             Clock clock,
             PlatformTransactionManager transactions,
             Inventory inventory,
-            InventoryNotices notices) {
+            InventoryNotices notices,
+            WaitingRuns waitingRuns,
+            Plans plans) {
         this.states = states;
         this.runs = runs;
         this.search = search;
@@ -87,6 +97,8 @@ public final class Overview {
         this.oneConnection.setReadOnly(true);
         this.inventory = inventory;
         this.notices = notices;
+        this.waitingRuns = waitingRuns;
+        this.plans = plans;
     }
 
     /**
@@ -94,6 +106,7 @@ public final class Overview {
      *
      * @param time when the data was read
      * @param running the active runs that are not shown with a cluster, the newest first
+     * @param scheduled the runs that wait for their time, the next one first
      * @param waiting the open questions, the longest wait first
      * @param stuck the stuck steps, the longest wait first
      * @param ended the most recently ended runs
@@ -104,6 +117,7 @@ public final class Overview {
             List<ClusterRow> clusters,
             List<SiteRow> sites,
             ListHead<RunFacts> running,
+            List<ScheduledRun> scheduled,
             ListHead<AskingRun> waiting,
             ListHead<RunWithIncident> stuck,
             List<EndedRun> ended,
@@ -115,6 +129,9 @@ public final class Overview {
             ended = List.copyOf(ended);
         }
     }
+
+    /** @param isApproved false while its plan is being made or waits for an answer */
+    public record ScheduledRun(RunFacts run, String time, boolean isApproved, String obstacle) {}
 
     /** The content of the page of questions. */
     public record OpenQuestions(PageTime time, ListHead<AskingRun> waiting) {}
@@ -151,12 +168,14 @@ public final class Overview {
                 .flatMap(each -> inventory.site(each.name()).stream()
                         .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
                 .toList();
+        List<ScheduledRun> scheduled = scheduledRuns();
         return new FrontPageContent(
                 time,
                 headline,
                 rows,
                 sites,
-                runsWithoutCluster(all, atMost),
+                runsWithoutCluster(all, scheduled, atMost),
+                scheduled,
                 waiting,
                 stuck,
                 endedRuns(ends),
@@ -186,8 +205,21 @@ public final class Overview {
                 .toList();
     }
 
-    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, int atMost) {
+    private List<ScheduledRun> scheduledRuns() {
+        List<WaitingRun> waiting = waitingRuns.withoutLock();
+        List<String> ids = waiting.stream().map(run -> run.lease().runId()).toList();
+        Map<String, RunFacts> facts = runs.factsById(ids.stream());
+        Set<String> approved = plans.approvers(ids).keySet();
+        return waiting.stream()
+                .flatMap(run -> Stream.ofNullable(facts.get(run.lease().runId()))
+                        .map(its -> new ScheduledRun(
+                                its, TimeFormat.text(run.notBefore()), approved.contains(its.id()), run.obstacle())))
+                .toList();
+    }
+
+    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, List<ScheduledRun> scheduled, int atMost) {
         List<String> ids = new ArrayList<>(search.all(RUNNING, AT_MOST));
+        scheduled.forEach(each -> ids.remove(each.run().id()));
         for (ClusterNow cluster : clusters) {
             if (cluster.use() != null) {
                 ids.remove(cluster.use().lease().runId());

@@ -2,6 +2,7 @@ package io.quiesce.web.overview;
 
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.ClusterState.Service;
+import io.quiesce.core.facts.DueReboots;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.live.StateWords;
@@ -58,6 +59,11 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
     /** Returns the state unless a run has ended since. */
     Optional<ClusterState> valid() {
         return age == Age.OUTDATED ? Optional.empty() : Optional.ofNullable(taken);
+    }
+
+    /** Returns empty unless a host needs a reboot. */
+    public Optional<DueReboots> dueReboots() {
+        return valid().map(ClusterState::reboots).filter(due -> !due.needed().isEmpty());
     }
 
     boolean is(Service service) {

@@ -12,6 +12,7 @@ import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.DueReboots;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -161,6 +162,7 @@ final class ClusterApi {
                         .distinct()
                         .toList(),
                 RunBodies.nodes(nodes),
+                state.map(ClusterState::reboots).map(DueReboots::needed).orElse(List.of()),
                 heldBy,
                 hold);
     }

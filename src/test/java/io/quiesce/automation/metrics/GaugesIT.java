@@ -8,6 +8,7 @@ import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.DueReboots;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Diagrams;
@@ -118,7 +119,14 @@ class GaugesIT {
                 values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""")
                 .update();
         jdbc.sql("insert into cluster_state (status_run, cluster, checked_at, body) values ('s', 'test-ovs', now(), ?)")
-                .param(Json.write(new ClusterState("test-ovs", "s", Instant.ofEpochSecond(1_000), List.of())))
+                .param(Json.write(new ClusterState(
+                        "test-ovs",
+                        "s",
+                        Instant.ofEpochSecond(1_000),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        new DueReboots(List.of("n1"), List.of()))))
                 .update();
         hang.awaitBegun(1);
         runs.awaitIncident(broken);
@@ -141,6 +149,7 @@ class GaugesIT {
                         "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
                         "quiesce_cluster_state{cluster=\"test-ovs\",state=\"unknown\"} 1.0",
                         "quiesce_cluster_state_timestamp_seconds{cluster=\"test-ovs\"} 1000.0",
+                        "quiesce_hosts_needing_reboot{cluster=\"test-ovs\"} 1.0",
                         "quiesce_engine_may_act 1.0"));
 
         String scraped = scraped();

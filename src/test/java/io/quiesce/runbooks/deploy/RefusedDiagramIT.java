@@ -47,6 +47,9 @@ class RefusedDiagramIT {
     private static final String DIAGRAM = "processes/" + RUNBOOK + ".bpmn";
 
     @Autowired
+    private ShippedStacks stacks;
+
+    @Autowired
     RepositoryService repository;
 
     @Autowired
@@ -199,8 +202,9 @@ class RefusedDiagramIT {
 
         ShippedFiles files = new ShippedFiles(folder.resolve("processes"), folder.resolve("forms"));
         NotDeployed notDeployed = new NotDeployed();
-        WatchedFolder noFolder = new WatchedFolder("", files, deployments, notDeployed);
-        new RunbookDeployer(files, noFolder, deployments, notDeployed, new Inventory(List.of())).deployAll();
+        Inventory none = new Inventory(List.of());
+        WatchedFolder noFolder = new WatchedFolder("", files, deployments, notDeployed, none);
+        new RunbookDeployer(files, noFolder, deployments, notDeployed, none, stacks).deployAll();
 
         assertThat(active(RUNBOOK).getId()).isEqualTo(before.getId());
         assertThat(active("vxvm-rejoin").getName()).isEqualTo("Bring it back");

@@ -74,6 +74,9 @@ class WatchedFolderIT {
     Path folder;
 
     @Autowired
+    private ShippedStacks stacks;
+
+    @Autowired
     RepositoryService repository;
 
     @Autowired
@@ -298,9 +301,10 @@ class WatchedFolderIT {
             repository.deleteDeployment(each.getDeploymentId(), true);
         }
         write(folder, ASSESS + ".bpmn", text(ASSESS).replace("${assessRecovery}", "${assesRecovery}"));
-        WatchedFolder look = new WatchedFolder(folder.toString(), shipped, deployments, notDeployed);
+        WatchedFolder look =
+                new WatchedFolder(folder.toString(), shipped, deployments, notDeployed, new Inventory(List.of()));
 
-        new RunbookDeployer(shipped, look, deployments, notDeployed, new Inventory(List.of())).deployAll();
+        new RunbookDeployer(shipped, look, deployments, notDeployed, new Inventory(List.of()), stacks).deployAll();
         assertThat(active(ASSESS).getName()).isEqualTo("Assess an unclean leave");
         assertThat(notDeployed.now())
                 .extracting(FolderRefusal::what)
@@ -378,7 +382,8 @@ class WatchedFolderIT {
     }
 
     private WatchedFolder started(Path place) {
-        WatchedFolder look = new WatchedFolder(place.toString(), shipped, deployments, notDeployed);
+        WatchedFolder look =
+                new WatchedFolder(place.toString(), shipped, deployments, notDeployed, new Inventory(List.of()));
         look.deployAtStart();
         return look;
     }

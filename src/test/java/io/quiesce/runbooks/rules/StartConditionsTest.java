@@ -27,7 +27,7 @@ class StartConditionsTest {
     void nameWhatTheStartFormHandsOver() {
         assertThat(conditions(Shipped.runbook(SHUTDOWN)).fields())
                 .containsExactlyInAnyOrder(
-                        "cluster", "reason", "drainLimit", "powerOffBackend", "leaveOut", "planOnly");
+                        "cluster", "reason", "drainLimit", "powerOffBackend", "leaveOut", "planOnly", "notBefore");
     }
 
     @Test

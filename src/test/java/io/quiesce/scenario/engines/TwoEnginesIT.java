@@ -108,6 +108,24 @@ class TwoEnginesIT {
     }
 
     @Test
+    void aWaitingRunSurvivesARestartAndBeginsOnce() {
+        Instant time = Instant.now().plusSeconds(40);
+        Run run = SharedDatabase.start(east, Run.with(SHUTDOWN, "notBefore", time.toString()));
+        run.approve();
+        engines.get("east").kill();
+        engines.put("east", shared.engine("east"));
+        engines.get("east").awaitPort();
+
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(new Run(west, run.id())::ended);
+
+        assertThat(new Run(west, run.id()).outcome()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(shared.hosts().effects().get(0).time()).isAfterOrEqualTo(time.minusSeconds(1));
+        shared.assertAllWasDoneOnce();
+    }
+
+    @Test
     void bothEnginesShareOneRunWithoutRepeatingAnAct() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         new Run(west, run.id()).approve();

@@ -72,6 +72,7 @@ class CommandOrderTest {
                         List.of(M1, M2),
                         "sync-state --brief",
                         Map.of(),
+                        Map.of(),
                         Duration.ofMinutes(1),
                         false,
                         TOGETHER,
@@ -85,6 +86,7 @@ class CommandOrderTest {
                 .isEqualTo(new CommandOrder(
                         List.of(M2),
                         "sync-state --brief",
+                        Map.of(),
                         Map.of(),
                         Duration.ofHours(2),
                         true,

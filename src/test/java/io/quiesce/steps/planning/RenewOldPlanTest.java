@@ -13,8 +13,10 @@ import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
@@ -92,6 +94,29 @@ class RenewOldPlanTest {
         }
     }
 
+    private static final class NoRunWaits implements LateStart {
+
+        @Override
+        public Optional<WaitingRun> of(String runId) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Outcome> awaitLock(StepContext context, WaitingRun run) {
+            throw new AssertionError("no run waits");
+        }
+
+        @Override
+        public List<PlanChange> eventsSinceStart(WaitingRun run) {
+            throw new AssertionError("no run waits");
+        }
+
+        @Override
+        public void begin(String runId) {
+            throw new AssertionError("no run waits");
+        }
+    }
+
     @BeforeEach
     void aPersonApprovesAPlan() {
         step = new RenewOldPlan(
@@ -100,7 +125,8 @@ class RenewOldPlanTest {
                 new PlanTypes(Map.of("look", look)),
                 new PlanSettings(Duration.ofMinutes(15)),
                 any -> {},
-                run -> Optional.empty());
+                run -> Optional.empty(),
+                new NoRunWaits());
         look.run(context);
         approve("olga");
     }

@@ -59,8 +59,11 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
         steps.thenAcceptAsync(catalogue -> warmUp(catalogue, shipped), threads);
         FolderFiles files = FolderFiles.in(folder);
         FolderRunbooks found = shipped.completing(files);
-        List<Runbook> runbooks =
-                found.runbooks().stream().map(FolderRunbook::runbook).toList();
+        List<Runbook> runbooks = found.runbooks().stream()
+                .filter(one -> !one.isMadeFromScripts()
+                        || inventory.map(one.runbook()::isOfUseIn).orElse(true))
+                .map(FolderRunbook::runbook)
+                .toList();
         List<String> ids = runbooks.stream().map(Runbook::id).sorted().toList();
 
         DryDeployment deployment = deployment(steps.join(), shipped, inventory, ids);

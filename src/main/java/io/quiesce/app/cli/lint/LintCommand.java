@@ -45,7 +45,8 @@ public final class LintCommand implements Callable<Integer> {
         int count = faults.size() + lint.refusals().size();
         if (count == 0 && lint.runbooks().isEmpty()) {
             throw CommandFailure.fault(
-                    "There is no runbook (*.bpmn) in %s, nor in processes below it.".formatted(folder));
+                    "There is no runbook (*.bpmn) in %s, nor in processes below it, and no scripts/NAME/stack.yml."
+                            .formatted(folder));
         }
         lint.refusals().forEach(refusal -> console.line(refusal.what(), ": ", String.join(" ", refusal.why())));
         faults.forEach(fault -> console.line(fault.sentence()));

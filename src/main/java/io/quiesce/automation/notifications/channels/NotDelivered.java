@@ -1,5 +1,6 @@
 package io.quiesce.automation.notifications.channels;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 
 /** A notice did not arrive, or may not have. The exception's message says why, but never has a webhook's address. */
@@ -8,14 +9,20 @@ public final class NotDelivered extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Duration retryAfter;
+    private final int status;
 
     /** Takes no cause, because a library's exception may contain the webhook's address. */
-    NotDelivered(String why) {
+    public NotDelivered(String why) {
         this(why, Duration.ZERO);
     }
 
     NotDelivered(String why, Duration retryAfter) {
+        this(why, retryAfter, 0);
+    }
+
+    NotDelivered(String why, Duration retryAfter, int status) {
         super(why);
+        this.status = status;
         this.retryAfter = retryAfter;
     }
 
@@ -26,5 +33,9 @@ public final class NotDelivered extends Exception {
     /** Returns how long the server asked to be left alone; zero if it did not ask. */
     public Duration retryAfter() {
         return retryAfter;
+    }
+
+    public boolean isNotFound() {
+        return status == HttpURLConnection.HTTP_NOT_FOUND;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 @SuppressWarnings("serial") // thrown at the start of the application and printed; never serialised
 public final class NoticeFaults extends RuntimeException {
 
-    NoticeFaults(List<String> faults) {
+    public NoticeFaults(List<String> faults) {
         super(String.join("\n", faults));
     }
 }

@@ -149,6 +149,7 @@ final class Bodies {
 
     static ClusterEntry cluster(String state, boolean checking, HoldEntry hold) {
         return new ClusterEntry(
-                "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), null, hold);
+                "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), List.of(), null,
+                hold);
     }
 }

@@ -68,7 +68,7 @@ class CheckCommandTest {
         Session check = check(INVENTORY.replace("hosts", "linux"));
 
         assertThat(check.exitCode()).isZero();
-        assertThat(check.out()).contains("Warning", "'linux'", "ceph, hosts, open-vstorage, vxvm");
+        assertThat(check.out()).contains("Warning", "'linux'", "ceph, hosts, open-vstorage, pacemaker, patroni, vxvm");
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.app.cli.Session;
+import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,10 @@ class LintCommandTest {
         Session lint = Session.of("lint", ".", "--json");
 
         assertThat(lint.exitCode()).as(lint.out()).isZero();
-        assertThat(lint.json().path("runbooks")).hasSameSizeAs(Shipped.RUNBOOKS);
+        assertThat(lint.json().path("runbooks"))
+                .extracting(JsonNode::asText)
+                .containsAll(Shipped.RUNBOOKS.stream().map(Runbook::id).toList())
+                .contains("patroni-rolling-reboot", "pacemaker-shutdown");
     }
 
     @Test
@@ -110,6 +114,39 @@ class LintCommandTest {
         assertThat(places(Session.of("lint", folder.toString(), "--json", "--inventory", inventory.toString())))
                 .contains("b.bpmn ceph-b unknown-runbook")
                 .anyMatch(place -> place.matches("a.bpmn \\w+ unknown-nodes"));
+    }
+
+    private void stack(String... scripts) throws IOException {
+        Path stack = Files.createDirectories(folder.resolve("scripts/shop"));
+        Files.writeString(stack.resolve("stack.yml"), "title: Shop\n");
+        for (String script : scripts) {
+            Files.writeString(stack.resolve(script + ".sh"), "# Does its work.\necho Done.\n");
+        }
+    }
+
+    @Test
+    void refusesAStackWithAMisspeltScript() throws IOException {
+        stack("status", "may-stop", "drain", "retrun", "healthy");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out()).contains("scripts/shop/retrun.sh. Did you mean return?", "The script return is missing");
+    }
+
+    @Test
+    void aSavedDiagramOfAStackIsCleanAndIsNeverOverwritten() throws IOException {
+        stack("status", "may-stop", "drain", "return", "healthy");
+
+        assertThat(Session.of("diagram", "shop-reboot-host", folder.toString()).exitCode())
+                .isZero();
+        Path saved = folder.resolve("shop-reboot-host.bpmn");
+        edit(saved, "Shop: reboot one host", "Shop: my reboot");
+
+        assertThat(Session.of("lint", folder.toString()).out()).contains("Runbooks checked: 5. No faults.");
+        assertThat(Session.of("diagram", "shop-reboot-host", folder.toString()).exitCode())
+                .isEqualTo(1);
+        assertThat(saved).content().contains("Shop: my reboot");
     }
 
     @Test

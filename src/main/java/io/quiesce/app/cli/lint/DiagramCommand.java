@@ -1,0 +1,79 @@
+package io.quiesce.app.cli.lint;
+
+import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.Exit;
+import io.quiesce.inventory.Names;
+import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Saves a diagram that Quiesce makes from scripts, so that an editor can go on with it. */
+@Command(
+        name = "diagram",
+        description = "Save the diagram of a runbook into a folder of runbooks, to edit it in Camunda Modeler.")
+public final class DiagramCommand implements Callable<Integer> {
+
+    private final Console console;
+
+    @Parameters(index = "0", paramLabel = "RUNBOOK", description = "Its id, such as patroni-reboot-host.")
+    private String runbook = "";
+
+    @Parameters(index = "1", paramLabel = "FOLDER", description = "The folder of quiesce.runbooks, with your stacks.")
+    private Path folder = Path.of("");
+
+    record Saved(String file) {}
+
+    DiagramCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (!Files.isDirectory(folder)) {
+            throw CommandFailure.usage("%s is no folder. Name the folder that holds your runbooks.".formatted(folder));
+        }
+        String name = runbook + ".bpmn";
+        try {
+            FolderFiles files = FolderFiles.in(folder);
+            if (files.contents().containsKey(name) || files.contents().containsKey("processes/" + name)) {
+                throw CommandFailure.fault("%s has a file %s already. It was not replaced.".formatted(folder, name));
+            }
+            Path file = Files.writeString(folder.resolve(name), diagram(name, files), StandardOpenOption.CREATE_NEW);
+            console.line("Saved ", file, ". It replaces the diagram of that id for as long as it is there.");
+            console.document(new Saved(file.toString()));
+            return Exit.OK;
+        } catch (IOException failed) {
+            throw CommandFailure.fault("The diagram cannot be saved in %s: %s".formatted(folder, failed));
+        }
+    }
+
+    private String diagram(String name, FolderFiles files) {
+        Map<String, String> diagrams =
+                new TreeMap<>(RunbookFiles.diagramsInJar().texts());
+        ShippedFiles.inJar().completing(files).runbooks().forEach(found -> found.runbook()
+                .resources()
+                .forEach((resource, text) -> {
+                    if (resource.endsWith(".bpmn")) {
+                        diagrams.put(resource.substring(resource.lastIndexOf('/') + 1), text);
+                    }
+                }));
+        return Optional.ofNullable(diagrams.get(name))
+                .orElseThrow(() -> CommandFailure.fault("There is no runbook '%s'.%s"
+                        .formatted(
+                                runbook,
+                                Names.nearest(name, diagrams.keySet())
+                                        .map(meant -> " Did you mean %s?".formatted(meant.replace(".bpmn", "")))
+                                        .orElse(""))));
+    }
+}

@@ -1,0 +1,121 @@
+package io.quiesce.automation.silences;
+
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.machines.ShutdownNodes;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.RunScope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.stereotype.Component;
+
+/** Silences the nodes of a run before its first change. {@link SilenceKeeper} renews and ends the silences. Thread-safe. */
+@Component
+public final class Silences {
+
+    /** A slow Alertmanager must not hold up a shutdown on battery. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final SilenceKeeper keeper;
+    private final SilenceRows rows;
+    private final DeployedDiagram diagrams;
+    private final ShutdownNodes shutdowns;
+    private final Originals originals;
+    private final Leases leases;
+
+    Silences(
+            SilenceKeeper keeper,
+            SilenceRows rows,
+            DeployedDiagram diagrams,
+            ShutdownNodes shutdowns,
+            Originals originals,
+            Leases leases) {
+        this.keeper = keeper;
+        this.rows = rows;
+        this.diagrams = diagrams;
+        this.shutdowns = shutdowns;
+        this.originals = originals;
+        this.leases = leases;
+    }
+
+    /** Returns the runner of the context, for one round of a step. */
+    public CommandRunner before(StepContext context) {
+        // the clean-up of a deleted run has no diagram, and takes nothing out of service
+        if (!keeper.isOn() || !leases.runExists(context.runId())) {
+            return context.runner();
+        }
+        AtomicBoolean isDone = new AtomicBoolean();
+        return context.runner().sendingThrough((target, command) -> {
+            if (command.kind().isAct()) {
+                // the threads of the other nodes wait meanwhile
+                synchronized (isDone) {
+                    if (!isDone.getAndSet(true)) {
+                        silence(context);
+                    }
+                }
+            }
+            return context.runner().run(target, command);
+        });
+    }
+
+    private void silence(StepContext context) {
+        Optional<Cluster> cluster = context.findCluster();
+        List<String> added = new ArrayList<>();
+        for (Node node :
+                cluster.map(its -> nodesOf(new RunScope(context.lease(), its))).orElse(List.of())) {
+            if (rows.want(context.lease().cluster(), node.name(), context.runId(), context.now())) {
+                added.add(node.name());
+            }
+        }
+        if (added.isEmpty()) {
+            return;
+        }
+        context.note(Finding.abridged("Quiesce asks Alertmanager to silence %s.".formatted(Naming.all(added))));
+        try {
+            keeper.beginPass().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException late) {
+            context.note("Alertmanager has not confirmed the silences yet. The run goes on.");
+        } catch (InterruptedException aborted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The steps of a stack in Java name no nodes in the diagram: they work on the run's node, or shut all down. */
+    private List<Node> nodesOf(RunScope scope) {
+        Lease lease = scope.lease();
+        Set<String> names = new HashSet<>();
+        diagrams.of(lease.runId()).acts().forEach(act -> DrawnDisruption.selectorOf(act)
+                .map(scope::selectedNodes)
+                .ifPresent(names::addAll));
+        originals.of(lease.runbook()).filter(originals.ids()::contains).ifPresent(original -> {
+            names.addAll(scope.selectedNodes(NodeSelector.NODE));
+            if (original.equals(scope.cluster().stack().shutdownRunbook())) {
+                shutdowns
+                        .of(scope.cluster(), "true".equals(lease.settings().get("powerOffBackend")))
+                        .forEach(target -> names.add(target.node()));
+            }
+        });
+        return scope.cluster().nodes().stream()
+                .filter(node -> names.contains(node.name())
+                        && !scope.leaveOut().has(node.name())
+                        && !node.silence().isEmpty())
+                .toList();
+    }
+}

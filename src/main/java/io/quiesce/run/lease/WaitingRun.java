@@ -1,0 +1,23 @@
+package io.quiesce.run.lease;
+
+import java.time.Instant;
+
+/**
+ * A run that was started with {@code notBefore}, and has not yet passed the checks at its time. It sends no change.
+ *
+ * @param lease what it was started with; it names no lock that the run holds
+ * @param missedAt when the run ends unless it has begun
+ * @param obstacle why it could not take the lock at its last try; empty before the first
+ */
+public record WaitingRun(Lease lease, Instant notBefore, Instant missedAt, boolean hasLock, String obstacle) {
+
+    /** The start variable. */
+    public static final String NOT_BEFORE = "notBefore";
+
+    /** The bean name of the step that ends such a run when it is too late. */
+    public static final String WATCH = "endMissedRun";
+
+    public boolean isMissed(Instant now) {
+        return !now.isBefore(missedAt);
+    }
+}

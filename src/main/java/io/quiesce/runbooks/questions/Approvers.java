@@ -1,0 +1,62 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.core.basics.Administrators;
+import io.quiesce.inventory.ClusterRight;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.history.HistoricIdentityLinkLog;
+import org.camunda.bpm.engine.task.IdentityLinkType;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Tells whether the person who has approved a plan could still do so. Thread-safe. */
+@Component
+public final class Approvers {
+
+    private final Decisions decisions;
+    private final ClusterRules rules;
+    private final ObjectProvider<ProcessEngine> engine;
+
+    Approvers(Decisions decisions, ClusterRules rules, ObjectProvider<ProcessEngine> engine) {
+        this.decisions = decisions;
+        this.rules = rules;
+        this.engine = engine;
+    }
+
+    /** Returns empty while the approval holds. */
+    public Optional<String> whyApprovalHasLapsed(String runId) {
+        return decisions
+                .latest(runId, decision -> decision.is(DrawnQuestion.APPROVE))
+                .flatMap(approval -> {
+                    Respondent person = Respondent.named(
+                            approval.person(), engine.getObject().getIdentityService());
+                    return wouldBeAsked(person, approval.taskId())
+                                    && rules.ofRun(runId)
+                                            .refusal(ClusterRight.ANSWER, person.groups())
+                                            .isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    "%s, who approved it, no longer has the right to do so.".formatted(person.name()));
+                });
+    }
+
+    private boolean wouldBeAsked(Respondent person, String taskId) {
+        List<HistoricIdentityLinkLog> candidates = engine.getObject()
+                .getHistoryService()
+                .createHistoricIdentityLinkLogQuery()
+                .taskId(taskId)
+                .type(IdentityLinkType.CANDIDATE)
+                .list();
+        return !person.groups().isEmpty()
+                && (candidates.isEmpty()
+                        || person.groups().stream().anyMatch(Administrators.GROUPS::contains)
+                        || candidates.stream()
+                                .anyMatch(link -> link.getGroupId() == null
+                                        ? person.name().equals(link.getUserId())
+                                        : person.groups().contains(link.getGroupId())));
+    }
+}

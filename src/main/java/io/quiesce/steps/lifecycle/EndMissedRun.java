@@ -1,0 +1,55 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import java.time.Duration;
+import java.util.Optional;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.springframework.stereotype.Component;
+
+/** Ends a {@link WaitingRun} that has not begun in time, wherever it waits. No diagram uses this step. */
+@Component
+final class EndMissedRun implements Step {
+
+    private final TimedStart timed;
+    private final Plans plans;
+
+    EndMissedRun(TimedStart timed, Plans plans) {
+        this.timed = timed;
+        this.plans = plans;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Optional<WaitingRun> early = timed.of(context.runId()).filter(run -> !run.isMissed(context.now()));
+        if (early.isPresent()) {
+            return Outcome.again(Duration.between(context.now(), early.get().missedAt()));
+        }
+        try {
+            timed.miss(context.runId(), this::why);
+            return Outcome.done();
+        } catch (ProcessEngineException e) {
+            if (TransientErrors.isRace(e)) {
+                return Outcome.again(Duration.ofSeconds(1));
+            }
+            throw e;
+        }
+    }
+
+    private String why(WaitingRun run) {
+        String late = "It had not begun by %s.".formatted(TimeFormat.text(run.missedAt()));
+        if (plans.of(run.lease().runId()).map(StoredPlan::approvedBy).isEmpty()) {
+            return late
+                    + (run.hasLock()
+                            ? " Its plan had changed, and nobody approved the new one."
+                            : " Nobody approved its plan.");
+        }
+        return (late + " " + run.obstacle()).strip();
+    }
+}

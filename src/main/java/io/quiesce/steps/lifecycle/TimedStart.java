@@ -1,0 +1,188 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.RecordedAbort;
+import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.execution.Work;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.step.Messenger;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.RunbookMessage;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.UndrawnAbort;
+import io.quiesce.runbooks.questions.Approvers;
+import io.quiesce.steps.planning.LateStart;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Keeps an approved run waiting for its time and for the cluster lock, or ends it as missed. Thread-safe. */
+@Component
+final class TimedStart implements LateStart {
+
+    private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final List<String> NOTIFIED = List.of("operator", "approver");
+
+    private final WaitingRuns waiting;
+    private final ClusterLock lock;
+    private final SiteClusters siteClusters;
+    private final Inventory inventory;
+    private final Approvers approvers;
+    private final Battery battery;
+    private final OpenChanges changes;
+    private final RunMemos memos;
+    private final Transcript transcript;
+    private final Messenger messenger;
+    private final ObjectProvider<Work> work;
+    private final ObjectProvider<UndrawnAbort> aborts;
+    private final TransactionTemplate transaction;
+
+    TimedStart(
+            WaitingRuns waiting,
+            ClusterLock lock,
+            SiteClusters siteClusters,
+            Inventory inventory,
+            Approvers approvers,
+            Battery battery,
+            OpenChanges changes,
+            RunMemos memos,
+            Transcript transcript,
+            Messenger messenger,
+            ObjectProvider<Work> work,
+            ObjectProvider<UndrawnAbort> aborts,
+            TransactionTemplate transaction) {
+        this.waiting = waiting;
+        this.lock = lock;
+        this.siteClusters = siteClusters;
+        this.inventory = inventory;
+        this.approvers = approvers;
+        this.battery = battery;
+        this.changes = changes;
+        this.memos = memos;
+        this.transcript = transcript;
+        this.messenger = messenger;
+        this.work = work;
+        this.aborts = aborts;
+        this.transaction = transaction;
+    }
+
+    /** Call it in the transaction that starts the run. */
+    void schedule(Lease lease, TimeWindow window) {
+        waiting.add(lease, window.notBefore(), window.missedAt());
+        work.getObject().beginBeside(lease.runId(), lease.runbook(), WaitingRun.WATCH, lease.person());
+    }
+
+    @Override
+    public Optional<WaitingRun> of(String runId) {
+        return waiting.of(runId);
+    }
+
+    @Override
+    public Optional<Outcome> awaitLock(StepContext context, WaitingRun run) {
+        Instant now = context.now();
+        if (now.isBefore(run.notBefore())) {
+            return Optional.of(Outcome.again(Duration.between(now, run.notBefore())));
+        }
+        // EndMissedRun is due by now
+        boolean mayGoOn = !run.isMissed(now) && (run.hasLock() || tryToLock(run, now));
+        return mayGoOn ? Optional.empty() : Optional.of(Outcome.again(RETRY));
+    }
+
+    private boolean tryToLock(WaitingRun run, Instant now) {
+        String runId = run.lease().runId();
+        Optional<String> lapsed = approvers.whyApprovalHasLapsed(runId);
+        if (lapsed.isPresent()) {
+            miss(runId, any -> lapsed.get());
+            return false;
+        }
+        try {
+            return Boolean.TRUE.equals(transaction.execute(status -> lockIfStillWaiting(runId, now)));
+        } catch (RequestRefused refused) {
+            String why = String.valueOf(refused.getMessage());
+            if (!Finding.abridged(why).equals(run.obstacle())) {
+                waiting.keepObstacle(runId, why);
+                transcript.note(
+                        runId,
+                        "The run waits until %s at the latest. %s".formatted(TimeFormat.text(run.missedAt()), why));
+            }
+            return false;
+        }
+    }
+
+    private boolean lockIfStillWaiting(String runId, Instant now) {
+        Optional<WaitingRun> current = waiting.forUpdate(runId);
+        current.filter(run -> !run.hasLock()).map(WaitingRun::lease).ifPresent(started -> {
+            if (inventory.clusterOrSite(started.cluster()).isEmpty()) {
+                throw RequestRefused.notNow("The inventory no longer has %s.".formatted(started.cluster()));
+            }
+            lock.take(
+                    new Lease(
+                            started.cluster(),
+                            runId,
+                            started.runbook(),
+                            started.person(),
+                            started.reason(),
+                            started.settings(),
+                            now),
+                    Optional.empty(),
+                    List.of());
+            waiting.keepLocked(runId);
+            memos.renew(runId);
+        });
+        return current.isPresent();
+    }
+
+    @Override
+    public List<PlanChange> eventsSinceStart(WaitingRun run) {
+        Instant started = run.lease().takenAt();
+        List<PlanChange> events = new ArrayList<>();
+        for (String cluster : siteClusters.of(run.lease())) {
+            battery.lastReport(cluster)
+                    .filter(started::isBefore)
+                    .ifPresent(time -> events.add(new PlanChange(
+                            "power failure",
+                            cluster,
+                            "A power failure was reported at %s.".formatted(TimeFormat.text(time)))));
+            changes.entries(cluster).stream()
+                    .filter(entry -> entry.since().isAfter(started))
+                    .forEach(entry -> events.add(new PlanChange(
+                            "new open change", cluster, entry.change().text())));
+        }
+        return events;
+    }
+
+    @Override
+    public void begin(String runId) {
+        transcript.write(() -> waiting.remove(runId));
+    }
+
+    /** Ends the run and tells people, unless it has begun or ended meanwhile. */
+    void miss(String runId, Function<WaitingRun, String> why) {
+        transaction.executeWithoutResult(status -> waiting.forUpdate(runId).ifPresent(run -> {
+            Lease lease = run.lease();
+            String reason = Finding.abridged(why.apply(run));
+            transcript.note(runId, "The run has missed its time, and has changed nothing. " + reason);
+            String text = "The run for %s was missed\n%s Nothing was changed."
+                    .formatted(TimeFormat.text(run.notBefore()), reason);
+            messenger.take(new RunbookMessage(
+                    "missed-" + runId, runId, lease.cluster(), lease.person(), lease.reason(), NOTIFIED, text));
+            aborts.getObject().abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
+        }));
+    }
+}
