@@ -6,7 +6,7 @@ from typing import List
 
 from cephcli import ceph, until
 from cluster import HOSTS, MANAGERS, read
-from plugin import Failure, command, listed
+from plugin import Failure, change, listed
 
 TIMEOUT_SECONDS = 150
 
@@ -34,4 +34,4 @@ def main(hosts: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

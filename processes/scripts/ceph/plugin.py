@@ -45,8 +45,13 @@ def check(decide: Callable[[List[str]], Result]) -> None:
     _finish(answer, UNKNOWN)
 
 
+def change(work: Callable[[List[str]], str]) -> None:
+    """Runs a change that returns a sentence on what it has done."""
+    command(lambda arguments: "done: " + work(arguments))
+
+
 def command(work: Callable[[List[str]], str]) -> None:
-    """Runs a change or a query with the script's arguments, and prints what it returns."""
+    """Runs a query, or a change whose answer the run keeps, and prints what it returns."""
     _finish(lambda arguments: (0, [work(arguments)]), 1)
 
 

@@ -20,7 +20,7 @@ def main(hosts: List[str]) -> str:
         raise Failure(f"{refusal.sentence} {refusal.advice}")
     before = services.describe(cluster, hosts)
     for step in ("set-host-noout", "fail-over-manager"):
-        print(import_module(step).main(hosts), file=sys.stderr)
+        print("done:", import_module(step).main(hosts), file=sys.stderr)
     return before
 
 

@@ -5,7 +5,7 @@ from typing import List
 
 import record
 from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, STATUS, Cluster, read
-from plugin import command, listed
+from plugin import change, listed
 
 
 def decide(cluster: Cluster) -> record.Record:
@@ -22,4 +22,4 @@ def main(_: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

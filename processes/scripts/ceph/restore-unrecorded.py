@@ -5,7 +5,7 @@
 from typing import List
 
 import undo
-from plugin import Failure, command
+from plugin import Failure, change
 
 
 def main(arguments: List[str]) -> str:
@@ -18,4 +18,4 @@ def main(arguments: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

@@ -4,6 +4,7 @@
 # Arguments: [HOST...], to restore only what the stop of these hosts changed.
 # It prints JSON. `unrecorded` names what looks like a shutdown's work but is in no record.
 import json
+import sys
 from typing import List
 
 import record
@@ -16,6 +17,7 @@ def main(hosts: List[str]) -> str:
     changes = undo.recorded(cluster, hosts)
     undo.apply(changes)
     record.save(undo.remainder(record.of(cluster), hosts, cluster.inventory.skipped), cluster)
+    print(f"done: Undone: {changes.describe() or 'nothing'}.", file=sys.stderr)
     return json.dumps({"undone": changes.describe(), "unrecorded": undo.unrecorded(cluster, hosts).describe()})
 
 

@@ -8,7 +8,7 @@ import going
 import record
 from cephcli import ceph
 from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, read
-from plugin import Failure, command, listed
+from plugin import Failure, change, listed
 
 
 def decide(cluster: Cluster, hosts: Sequence[str]) -> record.Record:
@@ -37,4 +37,4 @@ def main(hosts: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

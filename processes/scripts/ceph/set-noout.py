@@ -6,7 +6,7 @@ from typing import List
 import record
 from cephcli import ceph
 from cluster import OSDS, RECORD, Cluster, read
-from plugin import Failure, command
+from plugin import Failure, change
 
 
 def decide(cluster: Cluster) -> record.Record:
@@ -26,4 +26,4 @@ def main(arguments: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

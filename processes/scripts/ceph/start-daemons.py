@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Starts the host's enabled Ceph daemons of these kinds, but not those that were stopped before.
+# Starts them with systemctl. A daemon that is disabled, or was stopped before, stays stopped.
 # uses: host_units.py plugin.py units.py
 # Arguments: KIND,KIND... [DAEMONS], such as: osd,mgr "osd.* mgr.a except osd.4"
 from fnmatch import fnmatchcase
@@ -7,7 +7,7 @@ from typing import List, Sequence
 
 import host_units
 import units
-from plugin import Failure, command, listed
+from plugin import Failure, change, listed
 
 
 def decide(own: Sequence[units.Unit], daemons: str) -> List[units.Unit]:
@@ -22,7 +22,7 @@ def main(arguments: List[str]) -> str:
     kinds = arguments[0].split(",")
     chosen = decide(units.read(kinds), arguments[1] if arguments[1:] else "*")
     if not chosen:
-        return "There is nothing to start."
+        return "No daemon had to be started."
     if any(map(host_units.read().is_held, chosen)):
         raise Failure("Nothing is started, because the cluster's target is disabled, as in cephadm's maintenance mode.")
     # An OSD without monitors gives up, and after a few starts systemd refuses more.
@@ -36,4 +36,4 @@ def main(arguments: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-# Stops the host's Ceph daemons of these kinds, one kind after the other.
+# Stops them with systemctl, and checks that they are down.
 # uses: plugin.py units.py
 # Arguments: KIND..., each one of osd, mds, mgr and mon.
 from typing import List
 
 import units
-from plugin import Failure, command, listed
+from plugin import Failure, change, listed
 
 
 def main(kinds: List[str]) -> str:
@@ -16,8 +16,8 @@ def main(kinds: List[str]) -> str:
         left = [unit.daemon for unit in units.read([kind]) if not unit.is_stopped()] if own else []
         if left:
             raise Failure(f"{listed(left)} did not stop. {complaint}")
-    return f"Stopped {listed(unit.daemon for unit in running)}." if running else "None was running."
+    return f"Stopped {listed(unit.daemon for unit in running)}." if running else "None of these daemons was running."
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

@@ -6,7 +6,7 @@ from typing import List
 import record
 from cephcli import ceph, until
 from cluster import FILESYSTEMS, RECORD, Cluster, read
-from plugin import command, listed
+from plugin import change, listed
 
 TIMEOUT_SECONDS = 540
 
@@ -30,4 +30,4 @@ def main(_: List[str]) -> str:
 
 
 if __name__ == "__main__":
-    command(main)
+    change(main)

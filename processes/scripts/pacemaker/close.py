@@ -2,7 +2,7 @@
 # Stops all resources where they are, so that none moves while the nodes go off.
 # uses: crm.py
 import crm
-from script import FAILED, OK, eventually, finish
+from script import FAILED, done, eventually, finish
 
 
 def running() -> str:
@@ -17,4 +17,4 @@ if not cluster.has_option(crm.STOP_ALL):
     crm.replace(crm.STOP_ALL, "true", crm.OWN_STOP)
 if not eventually(lambda: not running() and not crm.cluster().unsettled(), 1500):
     finish(FAILED, f"These resources still run: {running()}.")
-finish(OK, "Set stop-all-resources. No resource runs.")
+done("Set stop-all-resources. No resource runs.")

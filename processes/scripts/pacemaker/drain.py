@@ -2,11 +2,11 @@
 # Puts the nodes in standby, so that Pacemaker moves their resources.
 # uses: crm.py
 import crm
-from script import ARGUMENTS, OK, finish
+from script import ARGUMENTS, done
 
 cluster = crm.cluster()
 names = [cluster.name_of(node) for node in ARGUMENTS]
 for name in names:
     if not crm.is_set(cluster.nodes[name], "standby"):
         crm.replace("standby", "on", crm.OWN_STANDBY, name)
-finish(OK, f"In standby: {', '.join(names)}.")
+done(f"In standby: {', '.join(names)}.")

@@ -4,7 +4,7 @@
 from typing import List
 
 import crm
-from script import EXPECTED, FAILED, OK, eventually, finish
+from script import EXPECTED, FAILED, done, eventually, finish
 
 
 def missing() -> List[str]:
@@ -14,4 +14,4 @@ def missing() -> List[str]:
 
 if not eventually(lambda: not missing(), 300):
     finish(FAILED, f"These nodes have not joined within five minutes: {', '.join(missing())}. The resources stay stopped.")
-finish(OK, "Unset stop-all-resources." if crm.restore(crm.STOP_ALL, crm.OWN_STOP) else "No shutdown had stopped the resources.")
+done("Unset stop-all-resources." if crm.restore(crm.STOP_ALL, crm.OWN_STOP) else "No shutdown had stopped the resources.")

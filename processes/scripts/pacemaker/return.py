@@ -2,7 +2,7 @@
 # Waits until the nodes have joined, and ends the standby that Quiesce has set.
 # uses: crm.py
 import crm
-from script import ARGUMENTS, FAILED, OK, eventually, finish, run
+from script import ARGUMENTS, FAILED, done, eventually, finish, run
 
 
 def have_joined() -> bool:
@@ -14,4 +14,4 @@ run("systemctl", "start", "pacemaker")
 if not eventually(have_joined, 300):
     finish(FAILED, f"{', '.join(ARGUMENTS)} has not joined the cluster within five minutes.")
 active = [node for node in ARGUMENTS if crm.restore("standby", crm.OWN_STANDBY, crm.cluster().name_of(node))]
-finish(OK, f"Ended the standby of {', '.join(active)}." if active else "Quiesce had set no standby, so nothing was changed.")
+done(f"Ended the standby of {', '.join(active)}." if active else "Quiesce had set no standby, so nothing was changed.")

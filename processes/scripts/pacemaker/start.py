@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Starts Corosync and Pacemaker if the boot has not.
 # uses: script.py
-from script import OK, finish, run
+from script import done, run
 
 run("systemctl", "start", "pacemaker")
-finish(OK, "Pacemaker runs.")
+done("Pacemaker runs.")

@@ -3,7 +3,7 @@
 # uses: members.py
 import local
 import members
-from script import FAILED, NOT_HERE, OK, eventually, finish
+from script import FAILED, NOT_HERE, done, eventually, finish
 
 cluster = members.cluster()
 record = cluster.settings.get(members.RECORD)
@@ -21,4 +21,4 @@ if not eventually(members.holds(lambda now: all(member.own.get("pause") for memb
     finish(FAILED, "Not every member has seen the pause, so PostgreSQL was not stopped.")
 # first the leader: it sends its last WAL to the replicas while it stops
 local.stop_postgresql()
-finish(OK, f"Paused Patroni, and stopped PostgreSQL on the leader {local.NAME}.")
+done(f"Paused Patroni, and stopped PostgreSQL on the leader {local.NAME}.")

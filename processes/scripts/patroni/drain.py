@@ -5,7 +5,7 @@ from typing import List
 
 import local
 import members
-from script import ARGUMENTS, FAILED, OK, eventually, finish
+from script import ARGUMENTS, FAILED, done, eventually, finish
 
 
 def candidates(cluster: members.Cluster) -> List[members.Member]:
@@ -21,7 +21,7 @@ def leads_elsewhere(cluster: members.Cluster) -> bool:
 
 
 if leads_elsewhere(members.cluster()):
-    finish(OK, f"{local.NAME} is a replica, so no switchover is needed.")
+    done(f"{local.NAME} is a replica, so no switchover is needed.")
 eventually(members.holds(candidates), 60)
 before = members.cluster()
 heirs = candidates(before) or finish(FAILED, f"No replica that stays can take over from {local.NAME}. Nothing was changed.")
@@ -31,4 +31,4 @@ if not eventually(members.holds(leads_elsewhere), 30):
     finish(FAILED, f"The switchover to {heirs[0].name} has not happened. Patroni says: {answer}")
 followers = [member.node for member in before.serving() if member.node and member.node not in ARGUMENTS]
 eventually(members.holds(lambda cluster: not cluster.lacking(followers)), 30)
-finish(OK, f"Switched over from {local.NAME}. Patroni says: {answer}")
+done(f"Switched over from {local.NAME}. Patroni says: {answer}")

@@ -3,7 +3,7 @@
 # uses: members.py
 import local
 import members
-from script import FAILED, OK, SKIPPED, eventually, finish
+from script import FAILED, SKIPPED, done, eventually, finish
 
 
 def start(name: str) -> str:
@@ -15,7 +15,7 @@ def start(name: str) -> str:
 
 
 eventually(members.look, 120)
-record = members.cluster().settings.get(members.RECORD) or finish(OK, "No shutdown has paused this cluster.")
+record = members.cluster().settings.get(members.RECORD) or done("No shutdown has paused this cluster.")
 leader = record["leader"]
 
 # without a running leader, the end of the pause would start a race between the members
@@ -30,4 +30,4 @@ for name in record["ran"]:
 local.change_settings({members.RECORD: None} if record["paused"] else {members.RECORD: None, "pause": None})
 if not eventually(members.holds(lambda now: members.RECORD not in now.settings), 30):
     finish(FAILED, "Patroni still shows the record of the shutdown.")
-finish(OK, "Started PostgreSQL. " + ("The operator's pause stays." if record["paused"] else "Patroni is no longer paused."))
+done("Started PostgreSQL. " + ("The operator's pause stays." if record["paused"] else "Patroni is no longer paused."))

@@ -2,7 +2,7 @@
 # Starts Patroni if the boot has not. The leader stays where it is.
 # uses: local.py
 import local
-from script import OK, finish
+from script import done
 
 local.start_patroni()
-finish(OK, "Patroni runs.")
+done("Patroni runs.")

@@ -21,6 +21,11 @@ def finish(code: int, sentence: str, *fields: str) -> NoReturn:
     sys.exit(code)
 
 
+def done(sentence: str) -> NoReturn:
+    """Ends a change, and says what it has done."""
+    finish(OK, "done: " + sentence)
+
+
 def eventually(condition: Callable[[], object], seconds: float) -> bool:
     deadline = time.monotonic() + seconds
     while not condition():

@@ -2,8 +2,8 @@
 # Stops Patroni and PostgreSQL.
 # uses: local.py
 import local
-from script import OK, finish, run
+from script import done, run
 
 run("systemctl", "stop", local.UNIT)
 local.stop_postgresql()
-finish(OK, "Stopped Patroni and PostgreSQL.")
+done("Stopped Patroni and PostgreSQL.")

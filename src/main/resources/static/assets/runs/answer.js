@@ -132,7 +132,7 @@ function showEffects({ cluster: { state, leads, button, openChanges }, kept, run
     cell('Where', nodes.length > 0 ? listed(nodes, MAX_NAMED_NODES, ', ') : 'whole cluster'),
     cell('Seen since', shortTime(since)), cell('Remedy', ...remedy));
   fillIfChanged(byId('effects'), [problems, openChanges, state?.passed, button, run.ended], () => [
-    ...problems.map(problem => row(problem.status.toLowerCase(), problem.sentence.replace(/\.$/, ''), problem.nodes,
+    ...problems.map(problem => row(state.off ? 'note' : problem.status.toLowerCase(), problem.sentence.replace(/\.$/, ''), problem.nodes,
       problem.since, remedyOf(problem, button))),
     ...openChanges.map(change => row('warning', change.phrase, [change.node].filter(Boolean), change.since,
       [repairOf(change, button, run.ended)])),

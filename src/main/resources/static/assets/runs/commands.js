@@ -159,7 +159,11 @@ export class CommandList {
 
 export const kindOf = command => (command.change ? 'Change' : 'Read-only');
 
-export function inWords({ kind, line, sentence, stepName }) {
+export function inWords({ kind, line, sentence, stepName, change, exit, out, err }) {
+  const done = [out, err].flatMap(output => [...(output?.text ?? '').matchAll(/^done: (.+)$/gm)].map(found => found[1]));
+  if (change && exit === 0 && done.length > 0) {
+    return done.join(' ');
+  }
   if (kind === 'last_act') {
     return 'Shut the node down';
   }

@@ -254,7 +254,7 @@ class PlanLists {
         list(past)));
     const isPerNode = hasOrder(series) && !isOfSite(series);
     return this.section('steps', isPerNode ? 'On each node' : 'Plan', [summary], content,
-      steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
+      steps.some(step => step.drawn || step.command) ? this.linkToWhole('Show all commands') : null);
   }
 
   step(step) {
@@ -268,7 +268,8 @@ class PlanLists {
         this.needsCommand(step) ? element('code', { text: ` ${abridged(drawn.command)}` }) : null),
       element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
         drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
-      drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null);
+      drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null,
+      step.command ? this.more('Command', [element('pre', { text: step.command })]) : null);
   }
 
   // Two steps of one phase, such as the patch and the reboot, may differ only in their commands.
@@ -311,7 +312,7 @@ function joinedByNode(steps) {
   const rows = new Map();
   steps.forEach((step, index) => {
     const key = step.drawn || step.order === undefined
-      ? index : JSON.stringify([step.order, step.kind, step.what, step.role]);
+      ? index : JSON.stringify([step.order, step.kind, step.what, step.role, step.command]);
     const row = rows.get(key) ?? { ...step, nodes: [] };
     row.nodes.push(step.node);
     rows.set(key, row);

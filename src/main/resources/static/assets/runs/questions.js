@@ -14,6 +14,8 @@ const POLL_MILLIS = 5000;
 const INITIAL_ROWS = 10;
 const MESSAGE_MILLIS = 10000;
 const MINUTE = 60000;
+// No other answer stands out: a retry, or an answer to an editor's question, may repeat a disruption.
+const SAFE_ANSWERS = ['approve', 'wait', 'resume', 'put-back', 'refuse'];
 const GRAVE_SEVERITIES = ['blocks', 'needs consent'];
 
 export class Questions {
@@ -164,7 +166,7 @@ class Question {
     const { live } = this.questions;
     this.approval?.update(question, live);
     setHeadline(this.title, plan ? this.approval.headline() : question.title);
-    this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
+    this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, linesOf(question, 'advice'), minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
     this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],
       () => (plan ? this.showPlan() : this.showParts()));
@@ -195,12 +197,14 @@ class Question {
       element('p', { class: 'ask-hint', text: [question.who, ...remarks].filter(Boolean).join(' ') }));
   }
 
-  // A leading text goes above the buttons; all other parts go below them.
+  // A leading text and the situation of the cluster go above the buttons; all other parts go below them.
   showParts() {
-    const [first, ...others] = this.question.parts;
+    const parts = this.question.parts.filter(part => part.kind !== 'advice' && part.kind !== 'situation');
+    const [first, ...others] = parts;
     const startsWithText = first?.kind === 'text';
-    this.intro.replaceChildren(...paragraphs(startsWithText ? first.lines : []), ...risks(this.question.parts));
-    this.parts.replaceChildren(...(startsWithText ? others : this.question.parts).map(renderPart));
+    this.intro.replaceChildren(...paragraphs(startsWithText ? first.lines : []), ...risks(parts),
+      ...paragraphs(linesOf(this.question, 'situation')));
+    this.parts.replaceChildren(...(startsWithText ? others : parts).map(renderPart));
     show(this.parts, this.parts.childElementCount > 0);
   }
 
@@ -387,13 +391,12 @@ function inputFor({ type, required }, id) {
   return element('input', { id, required, type: inputType, step: type === 'number' ? 'any' : null });
 }
 
-// Among several choices, the first that is available and forces nothing stands out.
 function choiceClass(choice, choices) {
   if (choice.force) {
     return 'ask-force';
   }
-  const preferred = choices.find(each => !each.force && !each.whyNot);
-  return choice === preferred && choices.length > 1 ? 'ask-first' : 'ask-other';
+  const isFirst = choice === choices.find(each => !each.force);
+  return isFirst && choices.length > 1 && SAFE_ANSWERS.includes(choice.value) ? 'ask-first' : 'ask-other';
 }
 
 function paragraphs(lines) {
@@ -401,7 +404,7 @@ function paragraphs(lines) {
 }
 
 function renderPart(part) {
-  if (part.kind === 'text') {
+  if (part.kind === 'text' || part.kind === 'advice') {
     return element('div', { class: 'ask-text' }, ...paragraphs(part.lines));
   }
   const content = part.kind === 'output' ? [element('pre', { text: part.lines.join('\n') })] : expandableTable(part);
@@ -432,12 +435,17 @@ function troubleSentence(error) {
     : `The questions may be out of date: ${error.message}. Trying again.`;
 }
 
-function instruction({ question, mayAnswer, choices }) {
+function linesOf({ parts }, kind) {
+  return parts.filter(part => part.kind === kind).flatMap(part => part.lines);
+}
+
+function instruction(asked) {
+  const { question, mayAnswer, choices } = asked;
   if (!mayAnswer) {
     return 'Somebody else has to answer.';
   }
   const isOwnRequest = question === 'Task_ConfirmForce' && choices.every(choice => choice.value === 'refuse');
-  return isOwnRequest ? 'Call a second person.' : 'Answer below.';
+  return isOwnRequest ? 'Call a second person.' : linesOf(asked, 'advice').join(' ') || 'Answer below.';
 }
 
 function ageSentence(question) {

@@ -218,7 +218,7 @@ function showDecisions({ decisions: own, decisionCount, series: ofSeries }) {
   const action = ({ task, choice }) => task === ON_THIS_PAGE && ACTIONS[choice];
   show(byId('decisions-section'), decisions.length > 0);
   setText(byId('decision-count'), truncationNote(own, decisionCount));
-  const answered = ({ label, taskName }) => ['chose ', element('strong', { text: label }), ` at ${taskName}`];
+  const answered = ({ label, taskName }) => ['chose ', element('strong', { text: label }), ` at the question \u201c${taskName}\u201d`];
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
     element('time', { class: 'q-small', datetime: decision.at, title: moment(decision.at), text: shortTime(decision.at) }),
     element('strong', { text: decision.person }),

@@ -29,7 +29,7 @@ export function runLink(source, run, text, hash = '') {
 }
 
 // The lines below the headline.
-export function seriesLines({ run, series }) {
+export function seriesLines({ run, series, cluster: { state } }) {
   if (!series?.begun) {
     return [];
   }
@@ -37,6 +37,7 @@ export function seriesLines({ run, series }) {
   const left = nodesIn(turns.filter(isLeft));
   const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
   const lines = run.ended ? [left.length > 0 && [strong('Not done: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
+    state && [strong(state.duringRun), ` Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`],
     ...running.map(({ turn, step }) => step && [strong(`${turn}: `), `${step}.`]),
     restsUntil && [`It waits until ${shortTime(restsUntil)} before it goes on.`],
     forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],

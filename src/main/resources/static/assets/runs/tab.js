@@ -56,9 +56,9 @@ class OpenTab {
   showRun(run, instance) {
     this.showError(null);
     const source = new RunSource(run);
+    this.stopUpdates = this.fill(this.host, source, instance, error => this.showError(error), this.context);
     this.host.append(element('p', {},
       element('a', { href: source.address(), target: '_blank', rel: 'noopener', text: 'Everything about this run' })));
-    this.stopUpdates = this.fill(this.host, source, instance, error => this.showError(error), this.context);
   }
 
   showError(error) {

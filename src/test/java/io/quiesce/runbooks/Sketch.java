@@ -125,7 +125,9 @@ public final class Sketch {
         if (!element.getLocalName().equals("sequenceFlow")) {
             return kind(element);
         }
-        String condition = element.getTextContent().strip().replaceAll("[${}]", "");
+        // the documentation of a flow comes before its condition
+        String condition =
+                element.getTextContent().replaceFirst("(?s)^[^$]*", "").strip().replaceAll("[${}]", "");
         return condition.isEmpty() ? "otherwise" : condition;
     }
 

@@ -14,6 +14,7 @@ class SimulationSampleIT extends Simulation {
             "ceph/stop/Task_SwitchOnHosts-1/hangs/ce-1/skip/insist",
             "hosts/seed/2",
             "hosts/later/Task_RenewOldPlan-1-waits/power-fails/db-1",
+            "vcs/hooks/Task_ActByCommand-1/dies/vb-2/abandon/insist",
             "vxvm/hooks/Task_ActByCommand-1/engine-dies/vb-2",
             "scripts/reboot/Task_PatchHosts-1/power-fails/pg-1",
             "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",

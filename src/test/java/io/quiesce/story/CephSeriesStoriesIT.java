@@ -2,6 +2,7 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.steps.children.SeriesCode;
 import java.util.Map;
@@ -75,6 +76,23 @@ class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
             run.endsAt(end);
         });
         assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void theSeriesSaysWhyItStoppedAndWhatEachChangeDid() {
+        hosts.answer("stop-daemons osd mds", 0, "done: Stopped osd.3.");
+        hosts.fault("ce-4", Fault.REFUSES_REBOOT);
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ce-4")).approve();
+        abandon(run, "ce-4");
+
+        JsonNode failure = run.failsAt("Task_RunSeries", "ce-4").shows("failure");
+
+        assertThat(failure.path("headline").asText()).isEqualTo("the series has stopped at ce-4");
+        assertThat(failure.path("text").asText())
+                .contains("Reboot was abandoned", "operator wrote", "noout is set")
+                .doesNotContain("/runs/");
+        assertThat(run.page("live").at("/series/changes").findValuesAsText("what"))
+                .contains("Stopped osd.3.");
     }
 
     @Test

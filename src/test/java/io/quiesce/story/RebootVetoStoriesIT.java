@@ -19,7 +19,7 @@ class RebootVetoStoriesIT extends Story<ScriptedVxvm> {
     @CsvSource({"true, Task_PatchHosts", "false, Task_RebootHosts"})
     void aMemberThatHasNotLeftIsNeitherPatchedNorRebooted(boolean patch, String step) throws IOException {
         String runbook = new EditedRunbook("vxvm-clean-leave")
-                .call("Call_PrepareNode", "Other", "reboot-nodes", "nodes", "vb-1")
+                .call("Call_WaitUntilNodeMayLeave", "Other", "reboot-nodes", "nodes", "vb-1")
                 .deploy(engine());
 
         StoryRun run = start(runbook, Map.of("node", "vb-2", "patch", patch)).approve();

@@ -49,6 +49,7 @@ public final class Timeline {
     private final ManualWords words;
     private final JdbcClient jdbc;
     private final MovableClock clock;
+    private final Wordings wordings;
 
     /** A timer or a postponed step. Each round of a loop has the same name. */
     private record Wait(String name, Instant until) {}
@@ -60,6 +61,7 @@ public final class Timeline {
         this.jobs = beans.getBean(ManagementService.class);
         this.jdbc = beans.getBean(JdbcClient.class);
         this.clock = beans.getBean(MovableClock.class);
+        this.wordings = new Wordings(beans);
     }
 
     /**
@@ -82,6 +84,7 @@ public final class Timeline {
             strides.put(next.get().name(), stride);
             clock.putForward(stride);
         }
+        wordings.collect();
         return true;
     }
 

@@ -10,6 +10,7 @@ import io.quiesce.run.lease.LockTaken;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.clusterstate.AbsentHosts;
 import io.quiesce.steps.clusterstate.RebootCensus;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -25,6 +26,7 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
     private final Inventory inventory;
     private final StatusSettings settings;
     private final RebootCensus reboots;
+    private final AbsentHosts absent;
 
     StateRecorder(
             StatusQueue queue,
@@ -33,7 +35,9 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
             ReadOnlyStarts starts,
             Inventory inventory,
             StatusSettings settings,
-            RebootCensus reboots) {
+            RebootCensus reboots,
+            AbsentHosts absent) {
+        this.absent = absent;
         this.queue = queue;
         this.status = status;
         this.results = results;
@@ -65,7 +69,8 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
             checks = StatusResults.ofGenericRun(cluster, checks, own);
         }
         checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
-        ClusterState state = new ClusterState(cluster, run.id(), run.lease().takenAt(), checks);
+        ClusterState found = new ClusterState(cluster, run.id(), run.lease().takenAt(), checks);
+        ClusterState state = absent.foundShutDown(run.id()) ? found.asShutDown() : found;
         status.keep(reboots.of(run.id()).map(state::with).orElse(state));
     }
 }

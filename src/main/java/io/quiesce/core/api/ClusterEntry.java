@@ -10,6 +10,7 @@ public record ClusterEntry(
         String cluster,
         String stack,
         @Schema(allowableValues = {"serves-data", "degraded", "serves-no-data", "unknown"}) String state,
+        @Schema(description = "Whether it serves no data because it was shut down as planned.") boolean off,
         @Schema(description = "The sentence of the worst check. Empty if all are OK.") String reason,
         @Schema(description = "When the state was taken. Null if never.") @Nullable Instant checkedAt,
         @Schema(description = "When the state was last not unknown.") @Nullable Instant lastAnswerAt,

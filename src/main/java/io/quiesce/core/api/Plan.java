@@ -33,7 +33,9 @@ public record Plan(
             String node,
             @Nullable String role,
             String what,
-            @Schema(allowableValues = {"change", "wait", "check", "read"}) String kind) {}
+            @Schema(allowableValues = {"change", "wait", "check", "read"}) String kind,
+            @Schema(description = "What a built-in step of Open vStorage or Veritas sends.") @Nullable
+                    String command) {}
 
     public record Change(String change, String where, String what) {}
 

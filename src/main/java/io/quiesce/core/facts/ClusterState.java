@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstSeen when earlier states first showed a problem of this one; read it with {@link #since}
  * @param lastAnswerAt when the state was last anything but unknown; null if it never was
  * @param reboots null if no host has a {@code needed} line
+ * @param shutDown whether runs have shut down all hosts that serve data, and they are still off
  */
 public record ClusterState(
         String cluster,
@@ -27,7 +28,8 @@ public record ClusterState(
         List<CheckResult> checks,
         Map<String, Instant> firstSeen,
         @Nullable Instant lastAnswerAt,
-        @Nullable DueReboots reboots) {
+        @Nullable DueReboots reboots,
+        boolean shutDown) {
 
     /** Whether a cluster does its job. */
     public enum Service {
@@ -56,11 +58,16 @@ public record ClusterState(
                 checks,
                 Map.of(),
                 serviceOf(checks) == Service.UNKNOWN ? null : checkedAt,
-                null);
+                null,
+                false);
     }
 
     public ClusterState with(DueReboots due) {
-        return new ClusterState(cluster, runId, checkedAt, checks, firstSeen, lastAnswerAt, due);
+        return new ClusterState(cluster, runId, checkedAt, checks, firstSeen, lastAnswerAt, due, shutDown);
+    }
+
+    public ClusterState asShutDown() {
+        return new ClusterState(cluster, runId, checkedAt, checks, firstSeen, lastAnswerAt, reboots, true);
     }
 
     /** Returns this state with what the one before it knew: the age of each problem, and the last answer. */
@@ -75,7 +82,8 @@ public record ClusterState(
                 checks,
                 before,
                 lastAnswerAt == null ? previous.lastAnswerAt : lastAnswerAt,
-                reboots);
+                reboots,
+                shutDown);
     }
 
     /** Returns the time of the first of the states that have shown this problem without a break. */

@@ -12,7 +12,7 @@ public enum DebtKind {
     MACHINES_OFF("virtual machine", "is off", "are off"),
     NODES_ON("node", "stays on", "stay on"),
     NODES_OFF("node", "is off", "are off"),
-    NODES_SILENT("node", "does not say how it is", "do not say how they are"),
+    NODES_SILENT("node", "does not answer", "do not answer"),
     NODES_SKIPPED("node", "was skipped", "were skipped"),
     STEPS("step", "was left out", "were left out");
 

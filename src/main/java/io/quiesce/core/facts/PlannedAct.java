@@ -1,5 +1,7 @@
 package io.quiesce.core.facts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param where a node, a volume or a cluster
  * @param what a description that begins with a verb
  * @param power the node's power state afterwards; null if the action does not change it
+ * @param command the lines that do it, for people to read; null if it sends no change, or {@code what} has the line
  */
-public record PlannedAct(String where, String what, @Nullable PlannedPower power, StepKind kind) {
+public record PlannedAct(
+        String where,
+        String what,
+        @Nullable PlannedPower power,
+        StepKind kind,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String command) {
+
+    public PlannedAct(String where, String what, @Nullable PlannedPower power, StepKind kind) {
+        this(where, what, power, kind, null);
+    }
 
     public PlannedAct(String where, String what, @Nullable PlannedPower power) {
         this(where, what, power, StepKind.change);
@@ -20,6 +32,15 @@ public record PlannedAct(String where, String what, @Nullable PlannedPower power
     }
 
     public PlannedAct ofKind(StepKind other) {
-        return new PlannedAct(where, what, power, other);
+        return new PlannedAct(where, what, power, other, command);
+    }
+
+    /** A name that no command may carry blocks the plan, and its act shows none. */
+    public PlannedAct sending(Supplier<String> line) {
+        try {
+            return new PlannedAct(where, what, power, kind, line.get());
+        } catch (IllegalArgumentException unusable) {
+            return this;
+        }
     }
 }

@@ -61,7 +61,7 @@ public final class Applications {
 
     public static Command halt(Application application) {
         return change("application-halt", application, application.halt())
-                .describedAs("Halt the application " + application.name());
+                .describedAs("Stop the application " + application.name());
     }
 
     public static Command start(Application application) {

@@ -1,17 +1,19 @@
 package io.quiesce.run.execution;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.core.basics.Json;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.step.Failure;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.camunda.bpm.engine.delegate.BpmnError;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.impl.bpmn.behavior.AbstractBpmnActivityBehavior;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +69,19 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
         if (failure == null) {
             leave(execution);
         } else {
-            execution.setVariable("failure", spin(Json.treeOf(failure)));
+            execution.setVariable("failure", spin(FailureWords.addTo(failure, label(execution))));
             throw new BpmnError(Failure.CODE, failure.text());
         }
+    }
+
+    /** A phase that takes its command from its call has the label of that call. */
+    private static String label(ActivityExecution execution) {
+        DelegateExecution caller = execution.getProcessInstance().getSuperExecution();
+        boolean isOfCall = caller != null && execution.getProcessInstance().hasVariableLocal("command");
+        FlowElement drawn = (caller != null && isOfCall ? caller : execution).getBpmnModelElementInstance();
+        return Objects.requireNonNullElse(drawn.getName(), drawn.getId())
+                .strip()
+                .replaceAll("\\s+", " ");
     }
 
     private static Object spin(JsonNode value) {

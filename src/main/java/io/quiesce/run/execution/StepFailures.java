@@ -53,6 +53,7 @@ public final class StepFailures {
         JsonNode stored = Json.treeOf(failure);
         return shown.has("objects")
                 && shown.properties().stream()
+                        .filter(field -> !FailureWords.FIELDS.contains(field.getKey()))
                         .allMatch(field -> field.getValue().equals(stored.get(field.getKey())));
     }
 }

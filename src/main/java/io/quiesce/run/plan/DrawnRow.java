@@ -36,6 +36,8 @@ public record DrawnRow(
 
     public static final String START_APPLICATIONS = "start the applications that an earlier run has halted";
 
+    public static final String HALT_APPLICATIONS = "halt what runs of: ";
+
     /** Which of its step's lines a row shows. */
     public enum Part {
         BEFORE("check before each node: "),
@@ -200,6 +202,15 @@ public record DrawnRow(
         return text + (review.difference().isEmpty() ? "" : " [%s]".formatted(review.difference()));
     }
 
+    /** Returns {@link #what} in the words of today. Fingerprints of earlier releases cover the stored words. */
+    public String shownLine() {
+        if (what.startsWith(START_APPLICATIONS)) {
+            return "only what Quiesce has stopped"
+                    + what.substring(START_APPLICATIONS.length()).replaceFirst("^, of", "");
+        }
+        return what.startsWith(HALT_APPLICATIONS) ? what.substring(HALT_APPLICATIONS.length()) : what;
+    }
+
     /** Says what is sent, under which condition and how often. */
     public String command() {
         return command("");
@@ -213,8 +224,8 @@ public record DrawnRow(
         if (forceful) {
             more.add("forceful");
         }
-        addIfGiven(more, "only if: ", when);
-        addIfGiven(more, "repeats: ", details.repeat());
+        addIfGiven(more, "only if: ", ExpressionWords.condition(when));
+        addIfGiven(more, "repeats: ", ExpressionWords.loop(details.repeat()));
         addIfGiven(more, "in parallel: ", details.parallel());
         more.addAll(details.settings());
         String prefix =
@@ -224,7 +235,7 @@ public record DrawnRow(
                     case check -> details.part() == Part.COMMAND ? "check: " : details.part().prefix;
                     case change -> "";
                 };
-        return prefix + what + (more.isEmpty() ? "" : " (%s)".formatted(String.join("; ", more)));
+        return prefix + shownLine() + (more.isEmpty() ? "" : " (%s)".formatted(String.join("; ", more)));
     }
 
     private static void addIfGiven(List<String> texts, String label, String value) {

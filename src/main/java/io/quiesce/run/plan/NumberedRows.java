@@ -14,7 +14,11 @@ public final class NumberedRows {
     private boolean isNumberUsed;
 
     public void add(String node, @Nullable String role, StepKind kind, String what) {
-        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null));
+        add(node, role, kind, what, null);
+    }
+
+    public void add(String node, @Nullable String role, StepKind kind, String what, @Nullable String command) {
+        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command));
         isNumberUsed = true;
     }
 

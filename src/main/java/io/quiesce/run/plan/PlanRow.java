@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the role of that node; null if the stack has none
  * @param what the whole step as one text
  * @param drawn the parts of {@code node} and {@code what}, if the step comes from the diagram
+ * @param command the lines that a step of a stack in Java sends
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlanRow(
@@ -23,12 +24,24 @@ public record PlanRow(
         @Nullable String role,
         String what,
         StepKind kind,
-        @Nullable DrawnStep drawn) {
+        @Nullable DrawnStep drawn,
+        @Nullable String command) {
+
+    public PlanRow(
+            @Nullable Integer order,
+            String node,
+            @Nullable String role,
+            String what,
+            StepKind kind,
+            @Nullable DrawnStep drawn) {
+        this(order, node, role, what, kind, drawn, null);
+    }
 
     /** Returns one row for each act, numbered from 1. */
     public static List<PlanRow> numbered(List<PlannedAct> acts) {
         List<PlanRow> rows = new ArrayList<>();
-        acts.forEach(act -> rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null)));
+        acts.forEach(act ->
+                rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null, act.command())));
         return List.copyOf(rows);
     }
 }

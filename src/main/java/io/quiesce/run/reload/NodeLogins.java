@@ -8,6 +8,7 @@ import io.quiesce.inventory.SshAccess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Preserves each node's address, port and user. The inventory's text alone does not, if it names an ssh_config. Pure. */
 final class NodeLogins {
@@ -72,6 +73,14 @@ final class NodeLogins {
                 node.power(),
                 node.facts(),
                 node.reboot(),
-                node.silence());
+                silenceAt(login.address(), node));
+    }
+
+    /** The matchers have the address as a regular expression. */
+    private static Map<String, String> silenceAt(String address, Node node) {
+        Map<String, String> matchers = new TreeMap<>(node.silence());
+        matchers.replaceAll(
+                (label, regex) -> regex.replace(node.address().replace(".", "\\."), address.replace(".", "\\.")));
+        return matchers;
     }
 }

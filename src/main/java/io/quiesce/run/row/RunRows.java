@@ -56,6 +56,16 @@ public final class RunRows {
         return candidatesAmong(ended(MAY_DECIDE, cluster));
     }
 
+    /** Returns the ids that begin with these eight characters, which pages print. */
+    public List<String> idsShortenedTo(String shortId) {
+        return shortId.matches("[0-9a-f]{8}")
+                ? jdbc.sql("select id from run where id like ? order by id")
+                        .param(shortId + "-%")
+                        .query((row, index) -> row.getString(1))
+                        .list()
+                : List.of();
+    }
+
     /** Brings the row up to date just before the commit. Only then has the engine written its history. */
     public void changed(String runId) {
         pendingWrite().orElseGet(this::registerWrite).ids.add(runId);

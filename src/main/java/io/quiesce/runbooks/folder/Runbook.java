@@ -51,7 +51,7 @@ public record Runbook(
             Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
-        diagrams.forEach((file, xml) -> {
+        OwnPhases.calledIn(diagrams).forEach((file, xml) -> {
             // a process without an id is a fault, which the check names
             Optional<Process> process = DiagramText.process(xml).filter(found -> found.getId() != null);
             if (process.isPresent()) {

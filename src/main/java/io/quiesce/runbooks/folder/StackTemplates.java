@@ -20,7 +20,6 @@ final class StackTemplates {
     private static final Pattern SCRIPT = Pattern.compile("scripts/STACK/([a-z-]+)");
     private static final Pattern PLACEHOLDER = Pattern.compile(SCRIPT + "|STACK|TITLE");
     private static final Pattern ACTIVITY = Pattern.compile("<bpmn:(?:serviceTask|callActivity) id=\"(\\w+)\"");
-    private static final Pattern WAYPOINT = Pattern.compile("<di:waypoint [^>]*>");
 
     /** The label of the check {@code last}, by which other steps refer to it. */
     private static final String LAST = "\"Nodes that go last\"";
@@ -65,47 +64,12 @@ final class StackTemplates {
         String diagram = template;
         for (MatchResult use : SCRIPT.matcher(template).results().toList()) {
             if (!scripts.contains(use.group(1))) {
-                diagram = without(
+                diagram = DiagramEdits.without(
                         diagram,
-                        lastOf(ACTIVITY, template.substring(0, use.start())).group(1));
+                        DiagramEdits.lastOf(ACTIVITY, template.substring(0, use.start()))
+                                .group(1));
             }
         }
         return scripts.contains("last") ? diagram : diagram.replace(LAST, "\"\"");
-    }
-
-    /** Removes an activity that stands on a straight line, and lengthens the flow that led to it. */
-    private static String without(String diagram, String activity) {
-        String drawn = element(diagram, "id", activity);
-        String in = lastOf(Pattern.compile("<bpmn:incoming>(\\w+)"), drawn).group(1);
-        String out = lastOf(Pattern.compile("<bpmn:outgoing>(\\w+)"), drawn).group(1);
-        String flowOut = element(diagram, "id", out);
-        String lineIn = element(diagram, "bpmnElement", in);
-        String lineOut = element(diagram, "bpmnElement", out);
-        return diagram.replace(drawn, "")
-                .replace(element(diagram, "bpmnElement", activity), "")
-                .replace(flowOut, "")
-                .replace(lineOut, "")
-                .replace(
-                        lineIn,
-                        lineIn.replace(
-                                lastOf(WAYPOINT, lineIn).group(),
-                                lastOf(WAYPOINT, lineOut).group()))
-                .replace(
-                        "targetRef=\"%s\"".formatted(activity),
-                        lastOf(Pattern.compile("targetRef=\"\\w+\""), flowOut).group())
-                .replace(">" + out + "<", ">" + in + "<");
-    }
-
-    /** Returns the lines of the element that has this attribute. */
-    private static String element(String diagram, String attribute, String value) {
-        String pattern = "(?s)\\n *<(\\S+) (?:[^>]* )?%s=\"%s\"(?:[^>]*/>|.*?</\\1>)".formatted(attribute, value);
-        return lastOf(Pattern.compile(pattern), diagram).group();
-    }
-
-    private static MatchResult lastOf(Pattern pattern, String text) {
-        return pattern.matcher(text)
-                .results()
-                .reduce((earlier, later) -> later)
-                .orElseThrow(() -> new IllegalStateException("a diagram in processes/stack lacks " + pattern));
     }
 }

@@ -109,4 +109,8 @@ public final class Form {
     static boolean isOnlyForTasklist(JsonNode component) {
         return component.at("/properties/quiesce").asText().equals("tasklist");
     }
+
+    static boolean isAdvice(JsonNode component) {
+        return component.at("/properties/quiesce").asText().equals("advice");
+    }
 }

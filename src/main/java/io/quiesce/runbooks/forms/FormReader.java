@@ -82,7 +82,16 @@ public final class FormReader {
         private void add(JsonNode component) {
             String type = component.path("type").asText();
             switch (type) {
-                case TEXT -> text(component.path(TEXT).asText());
+                case TEXT -> {
+                    if (Form.isAdvice(component)) {
+                        parts.add(new FormPart(
+                                FormPartKind.advice,
+                                "",
+                                FormText.paragraphs(component.path(TEXT).asText(), feel)));
+                    } else {
+                        text(component.path(TEXT).asText());
+                    }
+                }
                 case "html" -> output(component.path("content").asText());
                 case "table" -> parts.add(table(component));
                 default -> {

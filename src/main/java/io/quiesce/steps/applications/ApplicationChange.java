@@ -36,7 +36,7 @@ public record ApplicationChange(
 
     /** What is done to the application. */
     public enum Verb {
-        HALT("halt", "could not be halted", "still runs"),
+        HALT("halt", "could not be stopped", "still runs"),
         START("start", "could not be started", "does not run");
 
         private final String noun;

@@ -72,7 +72,7 @@ public final class HaltAgain {
                 stopped.beforeHalt(context, application, unknown, unknown);
             }
             due.forEach(target -> context.note(
-                    "%s runs again on %s, and is halted again.".formatted(application.name(), target.node())));
+                    "%s runs again on %s, and is stopped again.".formatted(application.name(), target.node())));
             Optional<Outcome> unfinished = round.send()
                     .outcome(step, "These nodes stay on, and %s may still run there.".formatted(application.name()));
             if (unfinished.isPresent()) {

@@ -21,10 +21,10 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Halt applications",
+        name = "Stop running applications",
         keywords = {"stop", "service"},
         version = 2,
-        text = "Halts the applications of the inventory in their order, on each chosen node where "
+        text = "Stops the applications of the inventory in their order, on each chosen node where "
                 + "they run. It waits until each is gone, up to the inventory's timeout. It records "
                 + "which ran where, so that just these are started again.",
         parts = ChosenNodes.class,

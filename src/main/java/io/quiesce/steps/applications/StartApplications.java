@@ -29,11 +29,11 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Start halted applications",
+        name = "Start stopped applications",
         keywords = {"service"},
         version = 2,
-        text = "Starts the applications that earlier runs on this cluster have halted, on the nodes "
-                + "where they ran, in reverse order. If several runs halted the same one, the last "
+        text = "Starts the applications that earlier runs on this cluster have stopped, on the nodes "
+                + "where they ran, in reverse order. If several runs stopped the same one, the last "
                 + "counts. It waits until each runs, and leaves alone what runs already.",
         parts = ChosenNodes.class,
         destructive = true,
@@ -42,7 +42,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StartApplications implements Step {
 
-    private static final String SKIPPING = "The applications that are not started yet stay halted on these nodes.";
+    private static final String SKIPPING = "The applications that are not started yet stay stopped on these nodes.";
 
     private final PlanCheck plans;
     private final ChosenNodes nodes;

@@ -45,7 +45,7 @@ final class MergedSteps {
             return children.stream().flatMap(child -> child.steps().stream()).toList();
         }
         Set<PlanRow> constantRows = inAll(children, MergedSteps::unnumbered);
-        Set<String> constantTexts = inAll(children, PlanRow::what);
+        Set<String> constantTexts = inAll(children, MergedSteps::text);
         Entry head = new Entry();
         Map<Key, Entry> entries = new HashMap<>();
         for (ChildPlan child : children) {
@@ -58,7 +58,7 @@ final class MergedSteps {
                         : general(
                                 step,
                                 child.turn(),
-                                constantTexts.contains(step.what()) ? UnaryOperator.identity() : withoutOwn);
+                                constantTexts.contains(text(step)) ? UnaryOperator.identity() : withoutOwn);
                 Entry before = previous;
                 previous = entries.computeIfAbsent(
                         new Key(row, seen.merge(row, 1, Integer::sum)), key -> insert(row, before));
@@ -66,6 +66,10 @@ final class MergedSteps {
             }
         }
         return rows(head, children.size());
+    }
+
+    private static String text(PlanRow row) {
+        return row.what() + row.command();
     }
 
     private static <T> Set<T> inAll(List<ChildPlan> children, Function<PlanRow, T> part) {
@@ -92,7 +96,8 @@ final class MergedSteps {
                 String only = entry.turns.size() == turns ? "" : String.join(", ", entry.turns) + " only";
                 PlanRow placed = placed(row, only);
                 Integer order = row.order() == null ? null : Integer.valueOf(++number);
-                rows.add(new PlanRow(order, placed.node(), row.role(), row.what(), row.kind(), placed.drawn()));
+                rows.add(new PlanRow(
+                        order, placed.node(), row.role(), row.what(), row.kind(), placed.drawn(), row.command()));
             }
         }
         return rows;
@@ -121,7 +126,7 @@ final class MergedSteps {
     /** Keeps only whether the step has a number. */
     private static PlanRow unnumbered(PlanRow row) {
         Integer order = row.order() == null ? null : Integer.valueOf(0);
-        return new PlanRow(order, row.node(), row.role(), row.what(), row.kind(), row.drawn());
+        return new PlanRow(order, row.node(), row.role(), row.what(), row.kind(), row.drawn(), row.command());
     }
 
     /** Replaces whole names only, and several in a row as one. */
@@ -133,13 +138,15 @@ final class MergedSteps {
 
     private static PlanRow with(PlanRow row, String node, List<String> nodes, UnaryOperator<String> text) {
         DrawnStep drawn = row.drawn();
+        String command = row.command();
         return new PlanRow(
                 row.order(),
                 node,
                 row.role(),
                 text.apply(row.what()),
                 row.kind(),
-                drawn == null ? null : with(drawn, nodes, text));
+                drawn == null ? null : with(drawn, nodes, text),
+                command == null ? null : text.apply(command));
     }
 
     static DrawnStep with(DrawnStep step, List<String> nodes, UnaryOperator<String> text) {

@@ -5,11 +5,14 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.row.RunRow;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
@@ -22,6 +25,7 @@ import io.quiesce.steps.lifecycle.Children;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Each round decides from the stored series alone, so the step may be repeated at any point. */
@@ -49,6 +53,8 @@ final class RunSeries implements Step {
     private final OpenChanges changes;
     private final SiteRound site;
     private final PlanRuns planRuns;
+    private final RunRows rows;
+    private final Transcript transcript;
 
     RunSeries(
             SeriesStore store,
@@ -57,7 +63,11 @@ final class RunSeries implements Step {
             Inventory inventory,
             OpenChanges changes,
             SiteRound site,
-            PlanRuns planRuns) {
+            PlanRuns planRuns,
+            RunRows rows,
+            Transcript transcript) {
+        this.rows = rows;
+        this.transcript = transcript;
         this.store = store;
         this.children = children;
         this.childRuns = childRuns;
@@ -116,7 +126,13 @@ final class RunSeries implements Step {
     private Outcome ask(Series series) {
         TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
         List<OpenChange> open = changes.on(series.cluster(), failed.turn().nodes());
-        return Outcome.failed(SeriesSentences.failure(name(), series, failed, open));
+        String howItEnded = Optional.ofNullable(failed.child())
+                .map(child -> SeriesSentences.howItEnded(
+                        Optional.ofNullable(rows.of(List.of(child.id())).get(child.id()))
+                                .map(RunRow::ending),
+                        transcript.lastDecisions(child.id(), 1)))
+                .orElse("");
+        return Outcome.failed(SeriesSentences.failure(name(), failed, howItEnded, open));
     }
 
     private Outcome follow(StepContext context, Series series) {

@@ -4,6 +4,7 @@ import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.transcript.decisions.RecordedDecision;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;
@@ -14,6 +15,7 @@ import io.quiesce.run.step.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a series tells people. Pure. */
@@ -73,7 +75,18 @@ final class SeriesSentences {
                                 .orElse(""));
     }
 
-    static Failure failure(String step, Series series, TurnProgress turn, List<OpenChange> open) {
+    /** Says how a run ended, with the last words of the people who decided in it. */
+    static String howItEnded(Optional<String> ending, List<RecordedDecision> lastDecision) {
+        String comment = lastDecision.stream()
+                .filter(decision ->
+                        decision.comment() != null && !decision.comment().isBlank())
+                .findFirst()
+                .map(last -> " %s wrote: “%s”".formatted(last.person(), last.comment()))
+                .orElse("");
+        return ending.orElse("It was deleted") + "." + comment;
+    }
+
+    static Failure failure(String step, TurnProgress turn, String howItEnded, List<OpenChange> open) {
         ChildRun child = turn.child();
         boolean isCluster = turn.turn().tier() != null;
         Failure failure = child == null
@@ -84,15 +97,7 @@ final class SeriesSentences {
                 : Failure.of(
                         SeriesFailureReason.CHILD_NOT_DONE,
                         step,
-                        "The run for %s did not end as planned; see /runs/%s.%s Retry runs %s there again%s."
-                                .formatted(
-                                        turn.name(),
-                                        child.id(),
-                                        stillInEffect(open),
-                                        turn.turn().runbook(series.runbook()),
-                                        isCluster
-                                                ? ""
-                                                : ", but repeats neither a successful patch nor a proved reboot"));
+                        "The run for %s is not done. %s%s".formatted(turn.name(), howItEnded, stillInEffect(open)));
         return failure.onNodes(turn.turn().nodes())
                 .skippedBy("%s stays as it is now, and the series goes on with the next %s."
                         .formatted(turn.name(), isCluster ? "tier all the same" : "node"));

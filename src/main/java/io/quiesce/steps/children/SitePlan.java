@@ -127,6 +127,7 @@ final class SitePlan {
                                 drawn.nodes().stream()
                                         .map(node -> place(cluster, node))
                                         .toList(),
-                                UnaryOperator.identity()));
+                                UnaryOperator.identity()),
+                step.command());
     }
 }

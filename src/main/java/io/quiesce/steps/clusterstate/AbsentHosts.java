@@ -13,6 +13,9 @@ public final class AbsentHosts {
 
     private static final String OFF = "hostsOff";
 
+    /** No placeholder can have this name. */
+    private static final String SHUT_DOWN = "hosts that are shut down as planned";
+
     private final RunValues values;
 
     AbsentHosts(RunValues values) {
@@ -25,6 +28,15 @@ public final class AbsentHosts {
                 runId,
                 SkippedHosts.ABSENT,
                 Stream.concat(off.stream(), silent.stream()).toList());
+    }
+
+    void keepShutDown(String runId, List<String> hosts) {
+        values.keep(runId, SHUT_DOWN, hosts);
+    }
+
+    /** Whether the status run found all hosts that serve data off, as a shutdown left them. */
+    public boolean foundShutDown(String runId) {
+        return !values.kept(runId, SHUT_DOWN).isEmpty();
     }
 
     /** Returns the hosts that are known to be off. */

@@ -94,6 +94,9 @@ final class CheckHosts implements Step {
         Stream.concat(hosts.off().stream(), hosts.silent().stream())
                 .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
         absent.keep(context.runId(), hosts.off(), hosts.silent());
+        if (hosts.isShutDownAsPlanned()) {
+            absent.keepShutDown(context.runId(), hosts.off());
+        }
         results.keep(context.runId(), hosts.all());
         openChanges.refresh(context, absent.answering(context));
         reboots.take(context, absent.answering(context));

@@ -67,6 +67,11 @@ record HostResults(
                 .toList();
     }
 
+    /** A host that is silent, or that failed by itself, makes it an outage. */
+    boolean isShutDownAsPlanned() {
+        return silent().isEmpty() && off().containsAll(serving) && shutDown.containsAll(serving);
+    }
+
     boolean anyServingHostAnswers() {
         return serving.stream().anyMatch(host -> sighting(host).answers());
     }

@@ -168,7 +168,7 @@ final class LiveMayStop implements MayStop {
         return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))
                 .onNodes(nodes)
                 .skippedBy(
-                        "The run goes on without taking %s down. A reboot then puts back what it has stopped; a stop does not."
+                        "%s is not taken down. A reboot runbook then starts again what it has stopped there; a stop runbook leaves that stopped."
                                 .formatted(names)));
     }
 }

@@ -69,7 +69,7 @@ public record CommandOrder(
     private static final Duration CHECK_DEADLINE = Duration.ofMinutes(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final String ID = "run-command";
-    static final String SKIPPING = "Whatever the command was for is not known to be so on these nodes.";
+    static final String SKIPPING = "The next steps run, although this one may not have taken effect on these nodes.";
 
     private static final int MAX_OUTPUT = 2800;
     private static final int MIN_OUTPUT = 200;

@@ -69,6 +69,12 @@ import org.springframework.stereotype.Component;
                     defaultValue = "false",
                     choices = {"true", "false"}),
             @Described.Input(
+                    name = "notBefore",
+                    label = "Start at",
+                    text = "The time at which the approved plan begins, such as 02:00. Empty means at once.",
+                    kind = InputKind.TEXT,
+                    variable = true),
+            @Described.Input(
                     name = "drainLimit",
                     label = "Drain limit",
                     text = "How long a drain may take before a person is asked; the maximum is 7 days.",
@@ -115,6 +121,7 @@ import org.springframework.stereotype.Component;
         sets = {
             @Described.Sets(name = "drainLimit", text = "the limit as given, or its default"),
             @Described.Sets(name = "planOnly", text = "as given, or its default"),
+            @Described.Sets(name = "notBefore", text = "the time as given"),
             @Described.Sets(name = "node", text = "the node as given"),
             @Described.Sets(name = LeaveOut.SETTING, text = "the names as given"),
             @Described.Sets(name = "powerOffBackend", text = "as given, or its default"),

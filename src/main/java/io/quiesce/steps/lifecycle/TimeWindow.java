@@ -67,7 +67,8 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
             LocalTime time = LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
             ZonedDateTime begun = start.atZone(TimeFormat.zone());
             ZonedDateTime today = begun.with(time);
-            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time)).toInstant();
+            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time).withEarlierOffsetAtOverlap())
+                    .toInstant();
         }
         String iso = text.replace(' ', 'T').replaceFirst("T(\\d):", "T0$1:");
         return iso.matches(".*T[0-9:.]+")

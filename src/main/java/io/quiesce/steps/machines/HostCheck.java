@@ -5,6 +5,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
@@ -58,6 +59,7 @@ public final class HostCheck {
     private final MayStop mayStop;
     private final BatteryPlans battery;
     private final SeriesReadings shared;
+    private final SeenNodes seenNodes;
 
     HostCheck(
             ChosenNodes nodes,
@@ -75,7 +77,9 @@ public final class HostCheck {
             OpenChangeProbe openChanges,
             MayStop mayStop,
             BatteryPlans battery,
-            SeriesReadings shared) {
+            SeriesReadings shared,
+            SeenNodes seenNodes) {
+        this.seenNodes = seenNodes;
         this.openChanges = openChanges;
         this.nodes = nodes;
         this.diagrams = diagrams;
@@ -150,6 +154,12 @@ public final class HostCheck {
                                 target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
                     }
                 });
+        Set<String> shutDown = mayBeOff ? seenNodes.shutDown(scope.cluster().name()) : Set.of();
+        findings.replaceAll(finding -> finding.severity() == FindingSeverity.INFORMS
+                        && HostCode.NO_ANSWER.id().equals(finding.code())
+                        && shutDown.contains(finding.subject())
+                ? Finding.informs(finding.subject(), HostCode.SHUT_DOWN)
+                : finding);
         findings.addAll(machines.keep(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));

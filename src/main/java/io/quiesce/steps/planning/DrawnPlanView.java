@@ -5,6 +5,7 @@ import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.DrawnStep;
+import io.quiesce.run.plan.ExpressionWords;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlannedScript;
@@ -76,20 +77,29 @@ final class DrawnPlanView {
         DrawnStep step = new DrawnStep(
                 row.step(),
                 purpose(row.details().part()),
-                row.what(),
+                row.shownLine(),
                 row.nodes(),
                 row.pace(),
-                row.when(),
-                row.details().repeat(),
+                ExpressionWords.labels(row.when()),
+                ExpressionWords.loop(row.details().repeat()),
                 row.details().parallel(),
                 withPlace ? row.after() : "",
-                row.details().settings(),
+                settings(row),
                 row.status().label(),
                 row.forceful(),
                 row.mark().label(),
                 row.review().difference(),
                 script(row));
         return new PlanRow(order, row.where(), null, row.description(withPlace), row.kind(), step);
+    }
+
+    /** A label may say anything, so the condition itself stands beside the command. */
+    private static List<String> settings(DrawnRow row) {
+        String condition = ExpressionWords.condition(row.when());
+        return condition.equals(ExpressionWords.labels(row.when()))
+                ? row.details().settings()
+                : Stream.concat(row.details().settings().stream(), Stream.of("only if: " + condition))
+                        .toList();
     }
 
     private static @Nullable PlannedScript script(DrawnRow row) {

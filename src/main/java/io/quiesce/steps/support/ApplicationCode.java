@@ -9,7 +9,7 @@ public enum ApplicationCode implements FindingCode {
     RUNS("The application {application} runs on {nodes}.", "application", "nodes"),
     RUNS_NOWHERE("The application {application} does not run on {nodes}.", "application", "nodes"),
     NOT_SEEN_RUNNING(
-            "The application {application} runs on no node that could tell: its running line says no on {nodes}.",
+            "The application {application} does not run on {nodes}. The other nodes could not be asked.",
             "application",
             "nodes"),
     STATE_UNKNOWN(
@@ -17,11 +17,11 @@ public enum ApplicationCode implements FindingCode {
                     + " and ask about this node. If the application never runs here, name its nodes in the inventory.",
             "application",
             "reason"),
-    NONE_HALTED("No earlier run has left an application halted."),
+    NONE_HALTED("No earlier run has left an application stopped."),
     STILL_HALTED(
-            "Earlier runs have halted {applications}. Those on the nodes of this step are started.", "applications"),
+            "Earlier runs have stopped {applications}. Those on the nodes of this step are started.", "applications"),
     HALTED_ELSEWHERE_LATER(
-            "The step does not start {applications}, since a later run has halted the same on another node. Start"
+            "The step does not start {applications}, since a later run has stopped the same on another node. Start"
                     + " it by hand if it belongs on both.",
             "applications");
 

@@ -15,7 +15,7 @@ public enum LeaveOutCode implements FindingCode {
     NODE_MAY_BE_OFF(
             "This node is left out, and it may be off: {state}. Do not count on anything that should run there.",
             "state"),
-    APPLICATION("This application is left out: the run neither halts nor starts it. If it runs while its storage or"
+    APPLICATION("This application is left out: the run neither stops nor starts it. If it runs while its storage or"
             + " its host goes off, it is cut off.");
 
     private final FindingTemplate template;

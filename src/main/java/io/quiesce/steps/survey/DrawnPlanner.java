@@ -246,7 +246,7 @@ public final class DrawnPlanner {
                 : lines(applications, Application::halt);
         addCommand(
                 act,
-                new Sent("halt what runs of: " + halting, linesOf(act, applications, Application::halt), false),
+                new Sent(DrawnRow.HALT_APPLICATIONS + halting, linesOf(act, applications, Application::halt), false),
                 null);
     }
 

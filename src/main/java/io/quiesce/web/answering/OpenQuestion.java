@@ -8,6 +8,7 @@ import io.quiesce.runbooks.questions.TaskQuestion;
 import io.quiesce.web.history.OpenTask;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,8 @@ public record OpenQuestion(
             TaskQuestion asked,
             @Nullable QuestionPlan plan,
             boolean mayStart,
-            String who) {
+            String who,
+            List<FormPart> more) {
         this(
                 run,
                 node,
@@ -68,7 +70,7 @@ public record OpenQuestion(
                 mayStart,
                 asked.whyNot(),
                 asked.title().isEmpty() ? task.name() : asked.title(),
-                asked.parts(),
+                Stream.concat(asked.parts().stream(), more.stream()).toList(),
                 asked.choices(),
                 asked.comment(),
                 asked.fields(),

@@ -6,7 +6,9 @@ import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.questions.PlanAtApproval;
+import io.quiesce.runbooks.questions.QuestionPlan;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.history.ActivityQueries;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.FormService;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ public final class RunQuestions {
     private final ChildRuns children;
     private final ClusterPrivileges privileges;
     private final Leases leases;
+    private final Situations situations;
 
     RunQuestions(
             ActivityQueries activityQueries,
@@ -44,7 +48,9 @@ public final class RunQuestions {
             FormService forms,
             ChildRuns children,
             ClusterPrivileges privileges,
-            Leases leases) {
+            Leases leases,
+            Situations situations) {
+        this.situations = situations;
         this.activityQueries = activityQueries;
         this.runs = runs;
         this.questions = questions;
@@ -80,6 +86,12 @@ public final class RunQuestions {
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : activityQueries.tasks(runId)) {
             String cluster = leases.ofAnyRun(runId).map(Lease::cluster).orElse("");
+            QuestionPlan plan = plans.of(task.id()).orElse(null);
+            List<FormPart> situation = Stream.of(cluster)
+                    .filter(any -> plan == null)
+                    .map(its -> situations.at(its, task))
+                    .filter(part -> !part.lines().isEmpty())
+                    .toList();
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
                     .ifPresent(question -> open.add(new OpenQuestion(
@@ -87,9 +99,10 @@ public final class RunQuestions {
                             node,
                             task,
                             question,
-                            plans.of(task.id()).orElse(null),
+                            plan,
                             privileges.mayStart(visitor, cluster),
-                            privileges.whoMayAnswer(cluster, task))));
+                            privileges.whoMayAnswer(cluster, task),
+                            situation)));
         }
         return open;
     }

@@ -336,8 +336,9 @@ public final class Evidence {
     public List<ChildChange> changesOfChildren(String runId, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
-                        select c.root_id, min(c.sent_at), c.node, c.step, max(c.sentence)
+                        select c.root_id, min(c.sent_at), c.node, c.step, max(c.sentence), max(substring(o.text, 1, 4000))
                         from child_run k join command c on c.root_id = k.child_id
+                        left join command_output o on o.command_no = c.no and c.exit_code = 0 and o.text like '%%done: %%'
                         where k.parent_id = ? and k.planned_id is not null and %s
                         group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
                                 .formatted(ACTS))
@@ -346,7 +347,9 @@ public final class Evidence {
                         row.getString(1),
                         row.getTimestamp(2).toInstant(),
                         row.getString(3),
-                        Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4)))))
+                        ChildChange.inWords(
+                                row.getString(6),
+                                Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4))))))
                 .list();
     }
 

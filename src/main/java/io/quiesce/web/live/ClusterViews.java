@@ -83,6 +83,12 @@ final class ClusterViews {
         return ClusterView.of(changes.of(run, true, ends));
     }
 
+    /** For a series that is active. */
+    ClusterView inSeries(RunFacts run, List<ShownChange> open) {
+        ShownState state = status.latest(run.cluster()).map(ShownState::of).orElse(null);
+        return new ClusterView(state, false, null, false, null, null, List.of(), List.of(), open);
+    }
+
     /** @param cleaning whether the run's clean-up still holds the lock; the state is taken after it */
     ClusterView afterEnd(RunFacts run, Instant ended, RunbookEnds ends, boolean cleaning) {
         if (inventory.clusterOrSite(run.cluster()).isEmpty()) {

@@ -89,6 +89,9 @@ final class RunSummaries {
                     : summary;
             ClusterView cluster =
                     shown.tone() == Tone.waits && !forRecord ? clusters.atQuestion(run, ends) : ClusterView.NONE;
+            if (series != null && series.begun() && !forRecord) {
+                cluster = clusters.inSeries(run, cluster.openChanges());
+            }
             return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, cluster, null);
         }
         ClusterView cluster =

@@ -100,13 +100,16 @@ public record RunSummary(
             return "Another run is working on %s.".formatted(run.cluster());
         }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
-            return "";
+            return "Follow the warning first.";
         }
         if (tone == Tone.remarks) {
             return todo;
         }
         if (cluster.button() != null) {
-            return tone == Tone.good ? "When your work is done:" : "";
+            if (tone == Tone.good) {
+                return "When your work is done:";
+            }
+            return cluster.openChanges().isEmpty() ? "" : "Put back what is still in effect:";
         }
         if (!cluster.openChanges().isEmpty()) {
             return STILL_IN_EFFECT;

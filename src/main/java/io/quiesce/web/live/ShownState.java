@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a cluster as the page of a run shows it. Pure.
  *
+ * @param off whether the cluster was shut down as planned
  * @param problems the worst first; equal sentences of one check are listed once
  * @param passed the sentences of the checks that are OK
  * @param nodes what the checks say about each node, the worst first
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public record ShownState(
         ClusterState.Service service,
         String headline,
+        String duringRun,
+        boolean off,
         Instant checkedAt,
         List<Problem> problems,
         List<String> passed,
@@ -59,11 +62,21 @@ public record ShownState(
     static ShownState of(ClusterState state) {
         List<String> passed = state.checks().stream()
                 .filter(check -> check.status() == CheckStatus.OK)
-                .map(StateWords::sentence)
+                .map(check ->
+                        state.problems().stream().anyMatch(other -> other.name().equals(check.name()))
+                                ? StateWords.located(state, check)
+                                : StateWords.sentence(check))
                 .distinct()
                 .toList();
         return new ShownState(
-                state.service(), StateWords.headline(state), state.checkedAt(), problems(state), passed, nodes(state));
+                state.service(),
+                StateWords.headline(state),
+                StateWords.duringRun(state),
+                state.shutDown(),
+                state.checkedAt(),
+                problems(state),
+                passed,
+                nodes(state));
     }
 
     private static List<Problem> problems(ClusterState state) {

@@ -2,17 +2,53 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.Naming;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Puts the state of a cluster into words. Pure. */
 public final class StateWords {
+
+    private static final int MAX_PROBLEMS = 3;
+    private static final int MAX_HOSTS = 5;
 
     private StateWords() {}
 
     /** Such as {@code ceph-lab serves no data: 5 of 5 OSDs are down.} The reason is the worst result. */
     public static String headline(ClusterState state) {
         List<CheckResult> problems = state.problems();
-        return verdict(state) + (problems.isEmpty() ? "." : ": " + sentence(problems.get(0)));
+        return verdict(state) + (problems.isEmpty() || state.shutDown() ? "." : ": " + located(state, problems.get(0)));
+    }
+
+    /** Like {@link #headline}, for whoever decides while a run is at work. It always says whether data is served. */
+    public static String duringRun(ClusterState state) {
+        if (state.service() == ClusterState.Service.SERVES_DATA || state.shutDown()) {
+            return headline(state);
+        }
+        String verdict = state.service() == ClusterState.Service.DEGRADED
+                ? state.cluster() + " serves data, but is degraded"
+                : verdict(state);
+        return state.problems().stream()
+                .map(problem -> located(state, problem))
+                .distinct()
+                .limit(MAX_PROBLEMS)
+                .collect(Collectors.joining(" ", verdict + ". ", ""))
+                .strip();
+    }
+
+    /** Adds the hosts to the sentence of a check that each host answers for itself. */
+    static String located(ClusterState state, CheckResult result) {
+        String sentence = sentence(result);
+        List<String> hosts = state.checks().stream()
+                .filter(other ->
+                        other.name().equals(result.name()) && other.sentence().equals(result.sentence()))
+                .map(CheckResult::subject)
+                .filter(subject -> !subject.equals(state.cluster()) && !sentence.contains(subject))
+                .distinct()
+                .toList();
+        return hosts.isEmpty()
+                ? sentence
+                : "%s (%s).".formatted(sentence.substring(0, sentence.length() - 1), Naming.firstFew(hosts, MAX_HOSTS));
     }
 
     /** Such as {@code ceph-lab serves no data}, without a full stop. */
@@ -21,7 +57,7 @@ public final class StateWords {
                 switch (state.service()) {
                     case SERVES_DATA -> "%s serves data";
                     case DEGRADED -> "%s is degraded";
-                    case SERVES_NO_DATA -> "%s serves no data";
+                    case SERVES_NO_DATA -> state.shutDown() ? "%s is off, as planned" : "%s serves no data";
                     case UNKNOWN -> "The state of %s is unknown";
                 };
         return verdict.formatted(state.cluster());

@@ -62,7 +62,8 @@ record ClusterNow(
         if (use != null && use.kept() != null) {
             return Optional.of(new Statement(Sign.bad, name + ": " + use.state() + "."));
         }
-        if (state.sign().isTrouble()) {
+        if (state.sign().isTrouble()
+                || state.valid().filter(ClusterState::shutDown).isPresent()) {
             return state.valid().map(found -> new Statement(state.sign(), StateWords.verdict(found) + "."));
         }
         return lastWord()

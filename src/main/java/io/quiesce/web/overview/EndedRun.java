@@ -15,6 +15,6 @@ record EndedRun(RunFacts run, Tone tone, @Nullable ClusterState after) {
         if (after == null) {
             return ending;
         }
-        return ending + (after.service() == Service.UNKNOWN ? " · state " : " · ") + StateNow.words(after.service());
+        return ending + (after.service() == Service.UNKNOWN ? " · state " : " · ") + StateNow.words(after);
     }
 }

@@ -86,7 +86,7 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
                     case SERVES_DATA -> age == Age.BEFORE_RUN ? Sign.over : Sign.ok;
                     case DEGRADED -> age == Age.DURING_RUN ? Sign.expected : Sign.warning;
                     case UNKNOWN -> Sign.unknown;
-                    case SERVES_NO_DATA -> Sign.bad;
+                    case SERVES_NO_DATA -> state.shutDown() ? Sign.over : Sign.bad;
                 })
                 .orElse(Sign.over);
     }
@@ -95,7 +95,7 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
         if (taken == null) {
             return "Not checked yet";
         }
-        String words = words(taken.service());
+        String words = words(taken);
         return switch (age) {
             case OUTDATED -> "Not checked since the last run";
             case BEFORE_RUN -> "Before this run: " + words;
@@ -106,12 +106,12 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
         };
     }
 
-    static String words(Service service) {
-        return switch (service) {
+    static String words(ClusterState state) {
+        return switch (state.service()) {
             case SERVES_DATA -> "serves data";
             case DEGRADED -> "degraded";
             case UNKNOWN -> "unknown";
-            case SERVES_NO_DATA -> "serves no data";
+            case SERVES_NO_DATA -> state.shutDown() ? "off, as planned" : "serves no data";
         };
     }
 

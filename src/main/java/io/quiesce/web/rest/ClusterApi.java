@@ -144,6 +144,7 @@ final class ClusterApi {
                 state.map(ClusterState::service)
                         .orElse(ClusterState.Service.UNKNOWN)
                         .word(),
+                state.filter(ClusterState::shutDown).isPresent(),
                 state.map(its -> its.problems().stream()
                                 .map(CheckResult::sentence)
                                 .findFirst()

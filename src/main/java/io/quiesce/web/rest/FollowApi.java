@@ -9,6 +9,7 @@ import io.quiesce.core.api.Routes;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunPage;
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.live.LiveRun;
 import io.quiesce.web.live.RunReader;
@@ -22,6 +23,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -39,12 +41,21 @@ final class FollowApi {
 
     private final RunSearch search;
     private final RunReader reader;
+    private final RunRows rows;
     private final RunEntries entries;
     private final WholePlans plans;
     private final RunAbort aborts;
     private final ZoneId zone;
 
-    FollowApi(RunSearch search, RunReader reader, RunEntries entries, WholePlans plans, RunAbort aborts, ZoneId zone) {
+    FollowApi(
+            RunRows rows,
+            RunSearch search,
+            RunReader reader,
+            RunEntries entries,
+            WholePlans plans,
+            RunAbort aborts,
+            ZoneId zone) {
+        this.rows = rows;
         this.search = search;
         this.reader = reader;
         this.entries = entries;
@@ -98,7 +109,13 @@ final class FollowApi {
     @Operation(summary = "Read a run and its progress. To follow it, poll each second until it is settled.")
     @GetMapping(Routes.RUN)
     RunDetail readRun(@PathVariable String runId) {
-        LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> RequestRefused.unknown("run", runId));
+        List<String> meant = rows.idsShortenedTo(runId);
+        if (meant.size() > 1) {
+            throw RequestRefused.wrong("'%s' begins the ids of several runs, expected one of %s."
+                    .formatted(runId, String.join(", ", meant)));
+        }
+        LiveRun live = reader.read(meant.isEmpty() ? runId : meant.get(0), 0, null)
+                .orElseThrow(() -> RequestRefused.unknown("run", runId));
         return RunBodies.detail(entries.of(live.run()), live);
     }
 

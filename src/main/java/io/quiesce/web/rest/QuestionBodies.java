@@ -7,6 +7,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormOption;
 import io.quiesce.runbooks.forms.FormPart;
+import io.quiesce.runbooks.forms.FormPartKind;
 import io.quiesce.runbooks.questions.QuestionPlan;
 import io.quiesce.web.answering.OpenQuestion;
 import io.quiesce.web.starting.GivenValues;
@@ -35,8 +36,8 @@ final class QuestionBodies {
                 open.mayAnswer(),
                 open.whyNot(),
                 parts.stream()
-                        .map(part -> new Question.Part(
-                                part.kind().name(), part.label(), part.lines(), part.columns(), part.rows()))
+                        .map(part ->
+                                new Question.Part(kind(part), part.label(), part.lines(), part.columns(), part.rows()))
                         .toList(),
                 open.choices().stream()
                         .map(choice -> new Question.Choice(
@@ -49,6 +50,14 @@ final class QuestionBodies {
                         .toList(),
                 fields(open.fields()),
                 plan == null ? null : plan.view().path("hash").asText());
+    }
+
+    /** The API knows only three kinds. */
+    private static String kind(FormPart part) {
+        return switch (part.kind()) {
+            case table, output -> part.kind().name();
+            case text, advice, situation -> FormPartKind.text.name();
+        };
     }
 
     static List<Field> fields(List<FormField> fields) {

@@ -126,7 +126,8 @@ class GaugesIT {
                         List.of(),
                         Map.of(),
                         null,
-                        new DueReboots(List.of("n1"), List.of()))))
+                        new DueReboots(List.of("n1"), List.of()),
+                        false)))
                 .update();
         hang.awaitBegun(1);
         runs.awaitIncident(broken);

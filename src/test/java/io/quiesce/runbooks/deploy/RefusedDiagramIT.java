@@ -171,7 +171,7 @@ class RefusedDiagramIT {
         Map<String, String> files = byFileName(Shipped.swapped(
                 Shipped.runbook("open-vstorage-shutdown"),
                 "processes/open-vstorage-shutdown.bpmn",
-                "name=\"Shut down environment\"",
+                "name=\"Open vStorage: shut down environment\"",
                 "name=\"Shut everything down\""));
 
         HttpResponse<String> answer = rest.deploy("whole", files);
@@ -197,7 +197,7 @@ class RefusedDiagramIT {
         ProcessDefinition before = active(RUNBOOK);
         String rejoin = "processes/vxvm-rejoin.bpmn";
         write(folder, misspelled);
-        String name = "name=\"Bring node back into the cluster\"";
+        String name = "name=\"Veritas: bring a node back\"";
         write(folder, Shipped.swapped(Shipped.runbook("vxvm-rejoin"), rejoin, name, "name=\"Bring it back\""));
 
         ShippedFiles files = new ShippedFiles(folder.resolve("processes"), folder.resolve("forms"));

@@ -133,7 +133,7 @@ class WatchedFolderIT {
 
         write(watched, "processes/bad.bpmn", copy(ASSESS, bad).replace("${assessRecovery}", "${assesRecovery}"));
         write(watched, "processes/good.bpmn", copy(ASSESS, good));
-        awaitNamed(good, "Assess an unclean leave");
+        awaitNamed(good, "Veritas: assess an unclean leave");
         write(watched, "processes/good.bpmn", named(copy(ASSESS, good), "Assess again"));
         awaitNamed(good, "Assess again");
 
@@ -150,7 +150,7 @@ class WatchedFolderIT {
         assertThat(rest.frontForAnEditor()).doesNotContain(">Clusters<");
 
         write(watched, "processes/bad.bpmn", copy(ASSESS, bad));
-        awaitNamed(bad, "Assess an unclean leave");
+        awaitNamed(bad, "Veritas: assess an unclean leave");
         await().atMost(Runs.PATIENCE).until(() -> !rest.front().contains(bad + " in "));
     }
 
@@ -305,7 +305,7 @@ class WatchedFolderIT {
                 new WatchedFolder(folder.toString(), shipped, deployments, notDeployed, new Inventory(List.of()));
 
         new RunbookDeployer(shipped, look, deployments, notDeployed, new Inventory(List.of()), stacks).deployAll();
-        assertThat(active(ASSESS).getName()).isEqualTo("Assess an unclean leave");
+        assertThat(active(ASSESS).getName()).isEqualTo("Veritas: assess an unclean leave");
         assertThat(notDeployed.now())
                 .extracting(FolderRefusal::what)
                 .containsExactly("The runbook " + ASSESS + " in " + folder + " is not deployed");

@@ -137,8 +137,11 @@ class FolderRunbooksTest {
         FORMS.forEach((name, text) -> put("forms/" + name, text));
         Shipped.SCRIPTS.forEach((name, text) -> put("processes/" + name, text));
 
-        assertThat(found().runbooks()).extracting(FolderRunbook::runbook).isEqualTo(Shipped.RUNBOOKS);
-        assertThat(found().runbooks()).allSatisfy(one -> assertThat(one.files())
+        List<FolderRunbook> drawn = found().runbooks().stream()
+                .filter(one -> !one.isMadeFromScripts())
+                .toList();
+        assertThat(drawn).extracting(FolderRunbook::runbook).isEqualTo(Shipped.RUNBOOKS);
+        assertThat(drawn).allSatisfy(one -> assertThat(one.files())
                 .isEqualTo(one.runbook().resources()));
         assertThat(faults()).isEmpty();
     }

@@ -55,11 +55,13 @@ public final class Shipped {
 
     private static Map<String, RunbookStartVariables> starts() {
         RunbookStartVariables ofCluster = new RunbookStartVariables(
-                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "powerOffBackend"));
+                Set.of("cluster", "reason"),
+                Set.of("planOnly", "notBefore", "drainLimit", "leaveOut", "powerOffBackend"));
         RunbookStartVariables ofNode = new RunbookStartVariables(
-                Set.of("cluster", "reason", "node"), Set.of("planOnly", "drainLimit", "serviceGroups", "vms"));
+                Set.of("cluster", "reason", "node"),
+                Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups", "vms"));
         RunbookStartVariables ofAnyStack = new RunbookStartVariables(
-                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "node"));
+                Set.of("cluster", "reason"), Set.of("planOnly", "notBefore", "drainLimit", "leaveOut", "node"));
         Set<String> forOneNode = Set.of(
                 "open-vstorage-stop-server",
                 "open-vstorage-reboot-node",
@@ -72,7 +74,7 @@ public final class Shipped {
             }
             if (id.equals("vxvm-rolling-reboot")) {
                 return new RunbookStartVariables(
-                        Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "serviceGroups"));
+                        Set.of("cluster", "reason"), Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups"));
             }
             return forOneNode.contains(id) ? ofNode : ofCluster;
         }));

@@ -82,7 +82,7 @@ class FormReaderTest {
         assertThat(shipped("decide-long-flush").choices())
                 .extracting(FormChoice::value)
                 .containsExactly("wait", "proceed", "abandon");
-        assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("confirmed by another person");
+        assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("Another person must confirm it");
     }
 
     static List<String> shippedForms() throws IOException {

@@ -72,18 +72,35 @@ final class Tasklist {
         driver.get(url + "default/#/?processStart=" + runbook);
     }
 
-    /** Sends the start form off, which leads to the page of the run. */
+    /** Sends the start form off, and stays in Tasklist. */
     void start() {
         WebElement start = see(text("button", "Start"));
         assertThat(driver.executeScript("return arguments[0].getBoundingClientRect().bottom <= innerHeight", start))
                 .as("the button is in the window")
                 .isEqualTo(true);
         click(text("button", "Start"));
-        awaitRunPage();
+        awaitFollowedRun();
     }
 
-    private void awaitRunPage() {
-        wait.until(page -> driver.getCurrentUrl().matches(".*/runs/[0-9a-f-]{36}"));
+    private void awaitFollowedRun() {
+        see(By.id("followed-run"));
+        assertThat(driver.getCurrentUrl()).startsWith(url);
+    }
+
+    /** Waits until the strip about the last started or answered run says this. */
+    void follows(String words) {
+        wait.until(page -> page.findElement(By.id("followed-run")).getText().contains(words));
+    }
+
+    /** Waits until a task opens by itself, and asserts that its headline and its buttons need no scrolling. */
+    void opensWithAnswersInSight(String task) {
+        see(By.xpath("//h2[normalize-space()='" + task + "']"));
+        see(By.cssSelector(".ask-choice button"));
+        assertThat(
+                        driver.executeScript(
+                                "return [...document.querySelectorAll('.ask-what h2, .ask-choice button')]"
+                                        + ".map(one => one.getBoundingClientRect()).every(box => box.top > 0 && box.bottom < innerHeight - 25)"))
+                .isEqualTo(true);
     }
 
     private void comeBack() {
@@ -112,11 +129,6 @@ final class Tasklist {
         see(By.xpath("//h2[normalize-space()='" + task + "']"));
         click(text("a", "Answer"));
         click(By.xpath("//*[contains(@class,'ask-all')]//button[normalize-space()='" + choice + "']"));
-    }
-
-    /** Waits until the browser has left for another page. */
-    void awaitPage(String path) {
-        wait.until(page -> driver.getCurrentUrl().endsWith(path));
     }
 
     /** Waits for a task in the list, opens its form and claims it. */
@@ -182,10 +194,10 @@ final class Tasklist {
                 + ".some(one => /\\/task\\/(?!count)[^/?]+(\\?|$)/.test(one.name))"));
     }
 
-    /** Answers the open task, which leads to the page of the run. */
+    /** Answers the open task, and stays in Tasklist. */
     void complete() {
         send();
-        awaitRunPage();
+        awaitFollowedRun();
     }
 
     /** Submits the open task without checking the result. */

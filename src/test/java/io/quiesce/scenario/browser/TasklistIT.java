@@ -37,7 +37,7 @@ class TasklistIT extends ScenarioIT {
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");
         tasklist.openStartForm("open-vstorage-stop-server", "ovs-lab");
-        tasklist.select("Server", "ovs-e1");
+        tasklist.select("Node", "ovs-e1");
         // Markdown and HTML in a reason must be shown as typed
         tasklist.fill("Reason", "A new *fan* <b>today</b>");
         tasklist.start();
@@ -57,12 +57,12 @@ class TasklistIT extends ScenarioIT {
             assertThat(tasklist.shown()).contains("A new *fan* <b>today</b>", "ovs-e1", "web01", "files01");
             tasklist.choose("Approve");
             tasklist.complete();
-            pages.sees(By.id("decisions"), "chose Approve at Approve plan");
+            pages.sees(By.id("decisions"), "chose Approve at the question “Approve plan”");
             pages.sees(By.id("times"), "Stop virtual machines");
 
             tasklist.open("Decide on long flush");
             assertThat(tasklist.shown())
-                    .contains("volumes are not yet in the backend", "no volume has finished", "web01-root.raw of web01")
+                    .contains("volumes are not yet in the backend", "No volume has finished", "web01-root.raw of web01")
                     .containsPattern("vpool[12]/[0-9a-f-]{36}");
             assertThat(hosts.off()).as("nobody has decided").isEmpty();
             wire.meets(Trouble.CUT);
@@ -72,7 +72,7 @@ class TasklistIT extends ScenarioIT {
             wire.mend();
 
             assertThat(run.end()).isEqualTo("End_ServerIsOff");
-            pages.sees(By.id("state"), "Server is off");
+            pages.sees(By.id("state"), "Node is off");
             pages.waitUntil(page -> !page.findElement(By.id("trouble")).isDisplayed());
         }
         assertThat(auditor.driver().executeScript("return window.sameAsBefore")).isEqualTo(true);
@@ -117,15 +117,24 @@ class TasklistIT extends ScenarioIT {
     }
 
     @Test
-    void aQuestionIsAnsweredByOneClickAndLeadsToItsRun() {
-        Run run = start(SHUTDOWN);
+    void aPersonStaysInTasklistAndSeesEachAnswerWithoutScrolling() {
+        hosts.fault("ovs-e1", FROZEN, Map.of());
+        browser.driver()
+                .executeCdpCommand(
+                        "Emulation.setDeviceMetricsOverride",
+                        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");
+        tasklist.openStartForm("open-vstorage-shutdown", "ovs-lab");
+        tasklist.fill("Reason", "New UPS");
+        tasklist.start();
 
+        tasklist.opensWithAnswersInSight("Approve plan");
         tasklist.answer("Approve plan", "Approve");
+        tasklist.opensWithAnswersInSight("Decide on long flush");
 
-        tasklist.awaitPage("/runs/" + run.id());
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
+        hosts.mend("ovs-e1", FROZEN);
+        tasklist.follows("Environment is off");
     }
 
     @Test

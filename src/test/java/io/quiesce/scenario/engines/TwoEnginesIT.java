@@ -75,7 +75,8 @@ class TwoEnginesIT {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         Desk.Answer second = SharedDatabase.ask(west, SHUTDOWN);
         assertThat(second.status()).isEqualTo(400);
-        assertThat(second.message()).contains("Cluster ovs-lab is locked by the run 'Shut down environment'");
+        assertThat(second.message())
+                .contains("Cluster ovs-lab is locked by the run 'Open vStorage: shut down environment'");
         new Run(west, run.id()).approve();
 
         String killed = freezeAt("Task_BeginFlush");

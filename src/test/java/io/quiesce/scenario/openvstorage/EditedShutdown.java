@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** <i>Shut down environment</i> as editors have changed it, under an id of its own. */
+/** <i>Open vStorage: shut down environment</i> as editors have changed it, under an id of its own. */
 public final class EditedShutdown {
 
     public static final String ID = "open-vstorage-shutdown-edited";

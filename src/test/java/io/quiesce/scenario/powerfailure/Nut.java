@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.FreePort;
 import io.quiesce.Runs;
 import io.quiesce.scenario.LabHosts;
+import io.quiesce.scenario.Unpacked;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

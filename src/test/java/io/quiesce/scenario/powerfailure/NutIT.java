@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.Unpacked;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
 import java.nio.file.Path;
 import java.time.Instant;

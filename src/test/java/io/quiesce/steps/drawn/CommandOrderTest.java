@@ -258,7 +258,7 @@ class CommandOrderTest {
                         "sync-state --brief",
                         "ovs-m2:\nhalf\nnot running",
                         "ovs-m2: exit code 3: not running.",
-                        "Whatever the command was for is not known to be so on these nodes.",
+                        "The next steps run, although this one may not have taken effect on these nodes.",
                         List.of("ovs-m2"),
                         List.of(),
                         List.of(),

@@ -81,7 +81,8 @@ class StartVariablesTest {
         assertThat(runbooks.checkStart("plain-restart", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
         assertThat(runbooks.startOf("plain-restart"))
                 .contains(new RunbookStartVariables(
-                        Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "node")));
+                        Set.of("cluster", "reason"),
+                        Set.of("planOnly", "drainLimit", "leaveOut", "node", "notBefore")));
     }
 
     @ParameterizedTest
@@ -98,7 +99,8 @@ class StartVariablesTest {
         assertThat(RUNBOOKS.starts())
                 .containsEntry(
                         "open-vstorage-restart",
-                        new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit")));
+                        new RunbookStartVariables(
+                                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "notBefore")));
         assertThat(RUNBOOKS.starts().entrySet())
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)

@@ -51,9 +51,9 @@ class PlanOrderTest {
 
         assertThat(commands(runbook))
                 .containsExactly(
-                        "a (only if: Needed? [${drain}])",
-                        "b (only if: Needed? [${drain}])",
-                        "c (only if: Needed? [${drain}])",
+                        "a (only if: Needed? [drain is true])",
+                        "b (only if: Needed? [drain is true])",
+                        "c (only if: Needed? [drain is true])",
                         "shut down");
     }
 
@@ -61,7 +61,7 @@ class PlanOrderTest {
     void theDefaultFlowHasTheOppositeCondition() {
         assertThat(commands(
                         approved().branch("${reboot}", then -> then.change("a"), otherwise -> otherwise.change("b"))))
-                .containsExactly("a (only if: Needed? [${reboot}])", "b (only if: Needed? [not ${reboot}])");
+                .containsExactly("a (only if: Needed? [reboot is true])", "b (only if: Needed? [reboot is false])");
     }
 
     @Test
@@ -137,7 +137,8 @@ class PlanOrderTest {
 
         assertThat(plan(runbook).rows())
                 .extracting(DrawnRow::command)
-                .containsExactly("restart ledger (repeats: once for each of ${pools} in parallel, or until ${enough})");
+                .containsExactly(
+                        "restart ledger (repeats: once for each of ‹pools› in parallel, or until enough is true)");
     }
 
     @Test
@@ -148,8 +149,8 @@ class PlanOrderTest {
 
         assertThat(commands(runbook))
                 .containsExactly(
-                        "a (repeats: 2 times in a row, and in a loop, as long as Again? [${more}])",
-                        "b (only if: Again? [${more}]; repeats: 2 times in a row, and in a loop, as long as Again? [${more}])",
+                        "a (repeats: 2 times in a row, and in a loop, as long as Again? [more is true])",
+                        "b (only if: Again? [more is true]; repeats: 2 times in a row, and in a loop, as long as Again? [more is true])",
                         "c");
     }
 

@@ -48,13 +48,13 @@ final class QuestionTemplates {
             shipped(VERITAS, "decideOnOpenVolumes", 1, "Decide on open volumes"),
             shipped(VERITAS, "decideOnPuttingBack", 1, "Decide on putting back"),
             shipped(INTERNALS, "confirmGoingOn", 1, "Confirm skipping a failed poll or check"),
-            shipped(INTERNALS, "decideOnLongWait", 1, "Decide on long wait"),
+            shipped(INTERNALS, "decideOnLongWait", 2, "Decide on long wait"),
             shipped(INTERNALS, "resolveCommand", 1, "Resolve failed command"),
             shipped(INTERNALS, "resolveFailedCheck", 1, "Resolve failed check"),
             shipped(INTERNALS, "resolveFailedReboot", 1, "Resolve failed patch or reboot"),
             shipped(INTERNALS, "confirmKill", 1, "Confirm killing a patch"),
             shipped(INTERNALS, "resumeSeries", 1, "Resume series"),
-            shipped(INTERNALS, "resolveFailedPoll", 1, "Resolve failed poll"),
+            shipped(INTERNALS, "resolveFailedPoll", 2, "Resolve failed poll"),
             decideOnLongDrain());
 
     private QuestionTemplates() {}

@@ -11,6 +11,7 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
 import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.Work;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
@@ -109,6 +110,7 @@ class StepDescriptionsTest {
         Set<String> described = new TreeSet<>(CATALOGUE.names());
         described.add("cleanUpDeletedRun");
         described.add("retryOnceMended");
+        described.add("endMissedRun");
         assertThat(beans).isEqualTo(described);
     }
 
@@ -274,6 +276,8 @@ class StepDescriptionsTest {
         // a step reaches its approved plan through this interface
         calls.get(ApprovedPlans.class.getName() + "#requireApproved")
                 .add(PlanCheck.class.getName() + "#requireApproved");
+        // a step that is begun beside a run is no part of the one that begins it
+        calls.remove(Work.class.getName() + "#beginBeside");
         return calls;
     }
 

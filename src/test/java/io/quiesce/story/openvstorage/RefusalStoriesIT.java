@@ -105,7 +105,7 @@ class RefusalStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(answer.ok()).isFalse();
         // "20" is the beginning of the year
         assertThat(answer.message())
-                .contains(hosts.name(), "Shut down environment", run.id(), "operator", "started on 20");
+                .contains(hosts.name(), "Open vStorage: shut down environment", run.id(), "operator", "started on 20");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
@@ -36,6 +37,18 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     // The plan
+
+    @Test
+    void thePlanShowsTheCommandOfEachChange() {
+        JsonNode steps = start("open-vstorage-shutdown")
+                .asks("Task_ApprovePlan")
+                .shows("planView")
+                .path("steps");
+
+        assertThat(steps).allMatch(step -> step.has("command"));
+        assertThat(String.join(" ", steps.findValuesAsText("command")))
+                .containsSubsequence("virsh shutdown", "create_snapshot", "shutdown -h now");
+    }
 
     @Test
     void powersTheBackendOffLastIfAskedFor() {

@@ -2,6 +2,7 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.facts.CheckCode;
@@ -75,6 +76,17 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     }
 
     // The plan
+
+    @Test
+    void thePlanShowsTheCommandOfEachChange() {
+        JsonNode steps =
+                planned(LEAVE).asks("Task_ApprovePlan").shows("planView").path("steps");
+
+        assertThat(steps)
+                .filteredOn(step -> step.path("kind").asText().equals("change"))
+                .allMatch(step -> step.has("command"));
+        assertThat(steps.findValuesAsText("command")).endsWith("vxclustadm stopnode");
+    }
 
     @Test
     void neitherDoesANodeLeaveTwiceNorTheLastMemberAtAll() {

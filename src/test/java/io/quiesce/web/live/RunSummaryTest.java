@@ -192,7 +192,7 @@ class RunSummaryTest {
         Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
 
         assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("Nothing.");
-        assertThat(after(left(CheckStatus.OK, ports), true).todo()).isEmpty();
+        assertThat(after(left(CheckStatus.OK, ports), true).todo()).isEqualTo("Follow the warning first.");
     }
 
     @Test

@@ -19,7 +19,7 @@ class PlanBodiesTest {
                 """
                 {"hash": "abc", "drainLimit": "", "steps": [{"node": "n1", "what": "stop", "kind": "change"}], "findings": []}""");
 
-        assertThat(plan.steps()).containsExactly(new Plan.Step(null, "n1", null, "stop", "change"));
+        assertThat(plan.steps()).containsExactly(new Plan.Step(null, "n1", null, "stop", "change", null));
         assertThat(plan.blocked()).isFalse();
         assertThat(List.of(plan.notes(), plan.checks(), plan.changes(), plan.vms(), plan.volumes()))
                 .allMatch(List::isEmpty);

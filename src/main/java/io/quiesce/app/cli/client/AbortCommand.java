@@ -30,7 +30,7 @@ public final class AbortCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Server server = options.open(console);
-        Receipt receipt = server.abort(runId, reason);
+        Receipt receipt = server.abort(server.fullId(runId), reason);
         console.line(receipt.text());
         console.line("See what it leaves behind: ", server.command("follow " + receipt.run()));
         console.document(receipt);

@@ -55,7 +55,7 @@ public final class AnswerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Server server = options.open(console);
-        List<Question> open = server.questions(runId).stream()
+        List<Question> open = server.questions(server.fullId(runId)).stream()
                 .filter(question -> task == null || question.task().equals(task))
                 .toList();
         if (open.isEmpty()) {

@@ -45,7 +45,8 @@ public final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (runId != null && runbook == null && variables.isEmpty()) {
-            return print(options.open(console).plan(runId));
+            Server server = options.open(console);
+            return print(server.plan(server.fullId(runId)));
         }
         if (runId != null || runbook == null || cluster == null) {
             throw CommandFailure.usage("Give either RUNBOOK and CLUSTER, or --run RUN.\nSee 'quiesce plan --help'.");

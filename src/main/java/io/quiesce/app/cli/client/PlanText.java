@@ -5,7 +5,9 @@ import io.quiesce.app.cli.Table;
 import io.quiesce.app.cli.Text;
 import io.quiesce.core.api.Check;
 import io.quiesce.core.api.Plan;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,7 +32,7 @@ final class PlanText {
                 List.of("Since the approval", "Where", "What"),
                 change -> List.of(Text.warning(change.change()), change.where(), change.what()));
         table(
-                plan.findings(),
+                joined(plan.findings()),
                 List.of("Finding", "Where", "What"),
                 finding -> List.of(severity(finding.severity()), finding.subject(), finding.text()));
         checks(plan.checks());
@@ -48,6 +50,17 @@ final class PlanText {
         if (plan.blocked()) {
             console.line(Text.bad("This plan cannot be approved. Fix what blocks it, and start again."));
         }
+    }
+
+    /** Equal findings about several things are one row. */
+    private static List<Plan.Finding> joined(List<Plan.Finding> findings) {
+        Map<List<String>, Plan.Finding> rows = new LinkedHashMap<>();
+        findings.forEach(finding -> rows.merge(
+                List.of(finding.severity(), finding.text()),
+                finding,
+                (one, other) -> new Plan.Finding(
+                        one.severity(), one.subject() + ", " + other.subject(), one.text(), one.code())));
+        return List.copyOf(rows.values());
     }
 
     void printScripts(Plan plan) {
@@ -116,6 +129,7 @@ final class PlanText {
                     "%4s  ".formatted(Objects.toString(step.order(), "")),
                     step.kind().equals("change") ? Text.warning(kind) : Text.faint(kind),
                     step.what());
+            orEmpty(step.command()).lines().forEach(line -> console.line(" ".repeat(16), Text.faint(line)));
         }
     }
 

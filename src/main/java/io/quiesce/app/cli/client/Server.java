@@ -94,6 +94,11 @@ final class Server {
         return post(Routes.RUNS, request, RunEntry.class);
     }
 
+    /** Also takes the eight characters that a page prints. */
+    String fullId(String runId) {
+        return runId.length() == 8 ? run(runId).run().id() : runId;
+    }
+
     RunDetail run(String runId) {
         return get(path(Routes.RUN, runId), RunDetail.class);
     }

@@ -50,12 +50,13 @@ public final class StatusCommand implements Callable<Integer> {
         clusters.forEach(each -> table.row(
                 each.cluster(),
                 each.stack(),
-                Words.state(each.state()),
+                each.off() ? Text.faint("off") : Words.state(each.state()),
                 Words.dayAndTime(each.checkedAt()),
                 each.reason()));
         console.table(table);
         for (ClusterEntry each : clusters) {
-            each.warnings().forEach(warning -> console.line(Text.warning(each.cluster() + ": " + warning)));
+            each.warnings()
+                    .forEach(warning -> console.line(Text.warning("Warning for " + each.cluster() + ": " + warning)));
             HoldEntry hold = each.hold();
             if (hold != null) {
                 console.line(Text.warning("%s is on hold until %s%s, by %s: %s"

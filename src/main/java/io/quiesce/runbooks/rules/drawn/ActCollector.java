@@ -3,6 +3,7 @@ package io.quiesce.runbooks.rules.drawn;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
 import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.drawn.FlowGraph.Edge;
 import io.quiesce.runbooks.rules.model.Contents;
@@ -167,7 +168,8 @@ final class ActCollector {
                         .filter(StepInput::ofCall)
                         .isPresent())
                 .ifPresent(answer -> inputs.put(GivenByCall.KEEP_AS, answer));
-        String name = FlowLabels.name(inputs.isEmpty() ? task : call.orElseThrow());
+        FlowNode labelled = inputs.isEmpty() ? task : call.orElseThrow();
+        String name = ExtensionProperty.filled(labelled, "resultName").orElseGet(() -> FlowLabels.name(labelled));
         Diagram.inputs(task).forEach((input, parameter) -> {
             if (!parameter.getTextContent().isBlank()) {
                 inputs.put(input, parameter.getTextContent());

@@ -40,7 +40,11 @@ final class FlowLabels {
         if (flow == null || edge.from() instanceof ParallelGateway) {
             return Optional.empty();
         }
-        String label = (label(edge.from()) + " " + label(flow)).strip();
+        String label = flow.getDocumentations().stream()
+                .map(sentence -> sentence.getTextContent().strip().replaceAll("\\s+", " "))
+                .filter(sentence -> !sentence.isEmpty())
+                .findFirst()
+                .orElseGet(() -> (label(edge.from()) + " " + label(flow)).strip());
         return Optional.of(condition(diagram, flow))
                 .filter(text -> !text.isEmpty())
                 .map(text -> label.isEmpty() ? text : "%s [%s]".formatted(label, text));

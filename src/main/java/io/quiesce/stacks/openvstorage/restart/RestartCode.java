@@ -19,7 +19,7 @@ public enum RestartCode implements FindingCode {
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
     MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they start first."),
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
-    NO_BMC("The node has no power control that switches it on: you are asked to press its button."),
+    NO_BMC("The node has no BMC that switches it on: you are asked to press its button."),
     RESTORED_BEFORE(
             "The state that this plan uses was restored before, by {run}. Virtual machines that were stopped on"
                     + " purpose since then are started again.",

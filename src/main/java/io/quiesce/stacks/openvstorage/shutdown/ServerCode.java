@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The findings about stopping one server while the cluster keeps working. */
 public enum ServerCode implements FindingCode {
-    BACKEND_NODE("This is a backend node: whether its backend can do without it is not looked at, so it is not stopped"
+    BACKEND_NODE("This is a backend node: whether its backend can do without it is not checked, so it is not stopped"
             + " from here."),
     SECOND_COPY_UNKNOWN("Whether recent writes of other nodes have a second copy is not known: {reasons}.", "reasons"),
     VMS_RUN(
@@ -14,7 +14,7 @@ public enum ServerCode implements FindingCode {
                     + " none.",
             "vms"),
     OTHER_NODE_UNREAD(
-            "The node could not be looked at: {reason}. If it is off, nothing on it needs the server; if it runs,"
+            "The node could not be checked: {reason}. If it is off, nothing on it needs the node; if it runs,"
                     + " its volumes may.",
             "reason"),
     QUORUM_KEPT(
@@ -84,11 +84,11 @@ public enum ServerCode implements FindingCode {
             "server"),
     ONE_AT_A_TIME("Open vStorage nodes are taken out of service one at a time, but this step names {nodes&}.", "nodes"),
     VOLUMES_STOP(
-            "{count|1 volume runs on this server and stops|# volumes run on this server and stop} with it. Nobody"
-                    + " can use {count|it|them} until the server is back.",
+            "{count|1 volume runs on this node and stops|# volumes run on this node and stop} with it. Nobody"
+                    + " can use {count|it|them} until the node is back.",
             "count"),
     VOLUMES_MAY_MOVE(
-            "{count|1 volume runs on this server and stops|# volumes run on this server and stop} with it."
+            "{count|1 volume runs on this node and stops|# volumes run on this node and stop} with it."
                     + " Another node may take over those that are used over the network.",
             "count");
 

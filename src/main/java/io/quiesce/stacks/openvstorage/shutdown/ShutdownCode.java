@@ -8,14 +8,14 @@ import java.util.List;
 public enum ShutdownCode implements FindingCode {
     OFF_ALREADY("The node is off already: its port is closed and its power is off. It is left out, and what only it"
             + " held is not flushed."),
-    NOT_PROBED("The node was not looked at."),
+    NOT_PROBED("The node was not checked."),
     ETCD_RELEASE("Its configuration lies in etcd, as in the releases 2.7.0 to 2.7.2 of Open vStorage. Quiesce works"
             + " with 2.6 and with later ones."),
     UNKNOWN_RELEASE("Neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there: the release of Open vStorage is"
             + " not known, so no command can be chosen."),
     NO_MASTER("No node says that it is a master."),
     NO_VIRSH("There is no virsh on the node: virtual machines could not be looked for."),
-    NODE_UNREAD("The node could not be looked at: {reason}.", "reason"),
+    NODE_UNREAD("The node could not be checked: {reason}.", "reason"),
     LITTLE_SPACE("Only {freePercent}% of the root file system are free.", "freePercent"),
     VPOOL_NOT_IN_INVENTORY(
             "The node serves the vPool {vpool}, which the inventory does not have: nothing of it is flushed.", "vpool"),

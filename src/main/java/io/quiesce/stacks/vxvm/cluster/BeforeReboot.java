@@ -32,7 +32,7 @@ public final class BeforeReboot {
                 : Optional.of(
                         "Before %s is rebooted or switched off, close its GAB ports (open: %s), or another node may panic."
                                         .formatted(node.node(), String.join(", ", open))
-                                + " 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+                                + " 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
     }
 
     /** Returns the ports that a member will still have open when it has left; none if it has no fencing. */

@@ -22,6 +22,9 @@ import java.time.Duration;
 @Sends(value = "hastart, hasys, hagrp", source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
 public final class Clustering {
 
+    public static final String STOP_NODE = CommandLine.of("vxclustadm", "stopnode");
+    public static final String START_NODE = CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode");
+
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** Long enough to start a leave or a join, not to wait for its end. */
@@ -103,9 +106,7 @@ public final class Clustering {
         Command leave =
                 switch (actor) {
                     case VCS -> Command.act(LEAVE, VeritasPath.with(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
-                    case NONE ->
-                        Command.longAct(
-                                LEAVE, VeritasPath.with(CommandLine.of("vxclustadm", "stopnode")), LAUNCH_DEADLINE);
+                    case NONE -> Command.longAct(LEAVE, VeritasPath.with(STOP_NODE), LAUNCH_DEADLINE);
                     case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
                 };
         return ActReceipt.unlessKilled(runner, on, leave.describedAs("Leave the cluster"));
@@ -129,8 +130,7 @@ public final class Clustering {
                         Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE)
                                 .describedAs("Join the cluster"));
             }
-            case NONE ->
-                act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"), "Join the cluster");
+            case NONE -> act(on, JOIN, START_NODE, "Join the cluster");
             case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
         };
     }

@@ -11,15 +11,15 @@ public enum CvmCode implements FindingCode {
     CONFIGD_DISABLED("vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen."),
     ROLE_NOT_SETTLED("nodestate says that the node is a member, vxdctl that its role is not settled."),
     OUT_BUT_CVM_RUNS("The node says that it is out of the cluster; cfscluster on it says that CVM runs here."),
-    NODE_IS_SILENT("The node could not be looked at: {reason}.", "reason"),
+    NODE_IS_SILENT("The node could not be checked: {reason}.", "reason"),
     UNKNOWN_MEMBER(
-            "{witness} counts {host} as a member, and no node of the inventory that was looked at is this one.",
+            "{witness} counts {host} as a member, and no node of the inventory that was checked is this one.",
             "witness",
             "host"),
     OUTSIDER_IS_SILENT("The node does not answer ({reason}), and no member counts it as one.", "reason"),
-    POSSIBLE_MEMBER_IS_SILENT("The node could not be looked at: {reason}. It may be a member.", "reason"),
+    POSSIBLE_MEMBER_IS_SILENT("The node could not be checked: {reason}. It may be a member.", "reason"),
     MEMBER_IS_SILENT(
-            "The member could not be looked at: {reason}. Whether the cluster is quiet cannot be seen without it.",
+            "The member could not be checked: {reason}. Whether the cluster is quiet cannot be seen without it.",
             "reason"),
     DIFFERENT_MEMBERS("The members disagree about who is one: {views}.", "views"),
     OUTSIDER_IS_COUNTED("The node says that it is {state}; {witness} counts it as a member.", "state", "witness"),
@@ -39,7 +39,7 @@ public enum CvmCode implements FindingCode {
                     + " nothing there.",
             "witnesses"),
     VOLUME_UNUSABLE(
-            "The volume is {kernelStates: or }: nobody can use it, and no leave or join mends that.", "kernelStates"),
+            "The volume is {kernelStates: or }: nobody can use it, and no leave or join repairs that.", "kernelStates"),
     RECOVERY_DELAYS_JOIN(
             "The volume is {states: or }: the join is refused until its recovery maps are merged, and waits.",
             "states"),

@@ -8,7 +8,7 @@ import java.util.List;
 public enum JoinCode implements FindingCode {
     DISKS_PAUSE("While the node joins, no node can use the shared disks. That usually takes seconds."),
     NO_MEMBER("No member was seen: the node would start a cluster of its own, beside one that nobody sees perhaps."),
-    JOINED_BY_ITSELF("The node has joined by itself: what is left to do is to put back what was taken."),
+    JOINED_BY_ITSELF("The node is a member. All that is left to do is to put back what was taken."),
     MEMBER_ALREADY("The node is a member already."),
     BY_VCS("VCS controls CVM here: it is asked to bring its group online."),
     VCS_STARTS_FIRST("VCS does not run here: it is started first, and brings online what its AutoStartLists name."),

@@ -2,65 +2,95 @@ package io.quiesce.stacks.vxvm.plan;
 
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.inventory.Application;
 import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroups;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import io.quiesce.stacks.vxvm.volumes.Mounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Describes the acts of a leave for people, in the order in which they run. */
-final class LeaveActs {
+public final class LeaveActs {
 
     private LeaveActs() {}
 
-    static List<PlannedAct> of(LeavePlan plan) {
+    /** @param applications those of the inventory, for their commands; may be empty */
+    public static List<PlannedAct> of(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
-        List<PlannedAct> acts = new ArrayList<>(haltingActs(plan));
+        List<PlannedAct> acts = new ArrayList<>(haltingActs(plan, applications));
         acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait));
         for (PrimaryMove primary : plan.primaries()) {
-            acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point()));
+            acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point())
+                    .sending(() -> Mounts.primaryLine(primary.point())));
         }
-        unmounting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
-        acts.add(new PlannedAct(node, "prove every volume of every shared disk group closed").ofKind(StepKind.check));
-        if (!plan.newMaster().isEmpty()) {
-            acts.add(new PlannedAct(plan.newMaster(), "take over the master role"));
-        }
-        String how = plan.actor() == Actor.VCS ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
-        acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how)));
-        String survivors = String.join(", ", plan.survivors());
-        acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left")
+        acts.addAll(unmounting(plan));
+        acts.add(new PlannedAct(node, "check that every volume of every shared disk group is closed")
                 .ofKind(StepKind.check));
+        if (!plan.newMaster().isEmpty()) {
+            acts.add(new PlannedAct(plan.newMaster(), "take over the master role")
+                    .sending(() -> "vxclustadm setmaster ‹host name of %s›".formatted(plan.newMaster())));
+        }
+        boolean isByVcs = plan.actor() == Actor.VCS;
+        String how = isByVcs ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
+        acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how))
+                .sending(() ->
+                        isByVcs ? ServiceGroups.line("offline", plan.cvmGroup(), plan.host()) : Clustering.STOP_NODE));
+        String survivors = String.join(", ", plan.survivors());
+        acts.add(new PlannedAct(survivors, "check here, and on the node, that it has left").ofKind(StepKind.check));
         return List.copyOf(acts);
     }
 
-    static List<PlannedAct> haltingActs(LeavePlan plan) {
-        return halting(plan).map(text -> new PlannedAct(plan.node(), text)).toList();
-    }
-
-    private static Stream<String> halting(LeavePlan plan) {
-        Stream<String> groups = plan.moves().stream()
+    public static List<PlannedAct> haltingActs(LeavePlan plan, List<Application> applications) {
+        Stream<PlannedAct> groups = plan.moves().stream()
                 .filter(move -> !move.mounts())
                 .map(move -> move.to().isEmpty()
-                        ? "take the service group %s offline".formatted(move.group())
-                        : "switch the service group %s to %s".formatted(move.group(), move.to()));
-        return Stream.concat(groups, plan.applications().stream().map(name -> "halt " + name));
+                        ? offline(plan, move, "")
+                        : new PlannedAct(
+                                        plan.node(),
+                                        "switch the service group %s to %s".formatted(move.group(), move.to()))
+                                .sending(() -> ServiceGroups.line("switch", move.group(), move.to())));
+        Stream<PlannedAct> others = plan.applications().stream()
+                .map(name ->
+                        withLine(new PlannedAct(plan.node(), "stop " + name), name, applications, Application::halt));
+        return Stream.concat(groups, others).toList();
     }
 
-    private static List<String> unmounting(LeavePlan plan) {
-        List<String> texts = new ArrayList<>();
+    /** Adds the inventory's line for the application, if it has one. */
+    public static PlannedAct withLine(
+            PlannedAct act, String name, List<Application> applications, Function<Application, String> line) {
+        return applications.stream()
+                .filter(application -> application.name().equals(name))
+                .findFirst()
+                .map(application -> act.sending(() -> line.apply(application)))
+                .orElse(act);
+    }
+
+    private static List<PlannedAct> unmounting(LeavePlan plan) {
+        List<PlannedAct> acts = new ArrayList<>();
         plan.mounts().stream()
                 .filter(ClusterMount::isCheckpoint)
-                .map(mount -> "unmount the checkpoint %s at %s".formatted(mount.checkpoint(), mount.point()))
-                .forEach(texts::add);
+                .forEach(
+                        mount -> acts.add(unmount(plan, mount, "the checkpoint %s at ".formatted(mount.checkpoint()))));
         plan.moves().stream()
                 .filter(GroupMove::mounts)
-                .map(move -> "take the service group " + move.group() + " offline, which unmounts its file systems")
-                .forEach(texts::add);
+                .forEach(move -> acts.add(offline(plan, move, ", which unmounts its file systems")));
         plan.mounts().stream()
                 .filter(mount -> !mount.isCheckpoint())
-                .map(mount -> "unmount " + mount.point())
-                .forEach(texts::add);
-        return texts;
+                .forEach(mount -> acts.add(unmount(plan, mount, "")));
+        return acts;
+    }
+
+    private static PlannedAct offline(LeavePlan plan, GroupMove move, String effect) {
+        return new PlannedAct(plan.node(), "take the service group %s offline%s".formatted(move.group(), effect))
+                .sending(() -> ServiceGroups.line("offline", move.group(), plan.host()));
+    }
+
+    private static PlannedAct unmount(LeavePlan plan, ClusterMount mount, String what) {
+        return new PlannedAct(plan.node(), "unmount " + what + mount.point()).sending(() -> Mounts.unmountLine(mount));
     }
 }

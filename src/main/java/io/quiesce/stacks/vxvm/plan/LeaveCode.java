@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The findings about a node that is to leave the cluster. */
 public enum LeaveCode implements FindingCode {
-    NO_SECOND_PROBE("The node was not looked at a second time: nobody knows if all is quiet."),
+    NO_SECOND_PROBE("The node was not checked a second time: nobody knows if all is quiet."),
     RECONFIGURATION_BEGAN("The cluster is not quiet: a reconfiguration began between two looks."),
     LAST_MEMBER("The node is the last member: nobody would be left to confirm that it left cleanly, and shared"
             + " volumes could be used nowhere."),
@@ -40,7 +40,7 @@ public enum LeaveCode implements FindingCode {
             "Some GAB ports stay open after the leave: {ports}. Close them before you reboot or"
                     + " switch off the node, or I/O fencing may panic another node. The run says how.",
             "ports"),
-    APPLICATION_IS_HALTED("The application {name} runs here and is halted.", "name"),
+    APPLICATION_IS_HALTED("The application {name} runs here and is stopped.", "name"),
     APPLICATION_UNKNOWN("Whether the application {name} runs here is not known: {reason}.", "name", "reason");
 
     private final FindingTemplate template;

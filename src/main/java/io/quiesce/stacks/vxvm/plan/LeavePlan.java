@@ -207,12 +207,7 @@ public record LeavePlan(
     /** Returns the plan as rows, in the order in which they run. */
     @Override
     public List<PlannedAct> acts() {
-        return LeaveActs.of(this);
-    }
-
-    /** Returns the rows that remain for a node that has left already. */
-    public List<PlannedAct> haltingActs() {
-        return LeaveActs.haltingActs(this);
+        return LeaveActs.of(this, List.of());
     }
 
     public Target target() {

@@ -31,37 +31,29 @@ public final class ServiceGroups {
 
     /** {@code hagrp -offline GROUP -sys SYSTEM}. */
     public Reading<ActReceipt> offline(Target via, String group, String system) {
-        return ask(
-                via,
-                "offline",
-                group,
-                "-sys",
-                system,
-                "Take the service group %s offline on %s".formatted(group, system));
+        return ask(via, "offline", group, system, "Take the service group %s offline on %s".formatted(group, system));
     }
 
     /** {@code hagrp -switch GROUP -to SYSTEM}. */
     public Reading<ActReceipt> switchTo(Target via, String group, String system) {
-        return ask(via, "switch", group, "-to", system, "Switch the service group %s to %s".formatted(group, system));
+        return ask(via, "switch", group, system, "Switch the service group %s to %s".formatted(group, system));
     }
 
     /** {@code hagrp -online GROUP -sys SYSTEM}. */
     public Reading<ActReceipt> online(Target via, String group, String system) {
-        return ask(
-                via,
-                "online",
-                group,
-                "-sys",
-                system,
-                "Bring the service group %s online on %s".formatted(group, system));
+        return ask(via, "online", group, system, "Bring the service group %s online on %s".formatted(group, system));
     }
 
-    private Reading<ActReceipt> ask(
-            Target via, String verb, String group, String where, String system, String purpose) {
-        String line =
-                CommandLine.of("hagrp", "-" + verb, VeritasNames.group(group), where, VeritasNames.system(system));
+    private Reading<ActReceipt> ask(Target via, String verb, String group, String system, String purpose) {
+        String line = line(verb, group, system);
         String id = Label.of("group-" + verb, group + " " + system);
         return ActReceipt.by(
                 runner, via, Command.act(id, VeritasPath.with(line), DEADLINE).describedAs(purpose));
+    }
+
+    /** @param verb {@code offline}, {@code online} or {@code switch} */
+    public static String line(String verb, String group, String system) {
+        String where = verb.equals("switch") ? "-to" : "-sys";
+        return CommandLine.of("hagrp", "-" + verb, VeritasNames.group(group), where, VeritasNames.system(system));
     }
 }

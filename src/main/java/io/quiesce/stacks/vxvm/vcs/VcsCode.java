@@ -12,7 +12,7 @@ public enum VcsCode implements FindingCode {
     PROGRAMS_AND_MOUNTS(
             "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still"
                     + " use what is mounted (they get I/O errors and may lose data)."),
-    HALTED_AFTER_DRAIN("The group is halted only after the drain, for a group that mounts file systems requires it."),
+    HALTED_AFTER_DRAIN("The group is stopped only after the drain, for a group that mounts file systems requires it."),
     OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
     NOBODY_TAKES_OVER(
             "The group is taken offline here and runs nowhere then: no other member of its list can take it over."),

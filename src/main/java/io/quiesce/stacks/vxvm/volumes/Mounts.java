@@ -34,7 +34,7 @@ public final class Mounts {
 
     /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
     public Reading<ActReceipt> makePrimary(Target on, String point) {
-        String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
+        String line = primaryLine(point);
         return ActReceipt.by(
                 runner, on, act("make-primary", point, line).describedAs("Make this node the primary of " + point));
     }
@@ -60,11 +60,18 @@ public final class Mounts {
      * @throws IllegalArgumentException if {@link #canUnmount} returns false
      */
     public static Command unmount(ClusterMount mount) {
+        return act("unmount", mount.point(), unmountLine(mount)).describedAs("Unmount " + mount.point());
+    }
+
+    public static String primaryLine(String point) {
+        return CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
+    }
+
+    public static String unmountLine(ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
-        String line = mount.lock()
+        return mount.lock()
                 ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
                 : CommandLine.of("umount", point);
-        return act("unmount", point, line).describedAs("Unmount " + point);
     }
 
     /**
@@ -72,13 +79,16 @@ public final class Mounts {
      * lock is not restored.
      */
     public static Command mount(ClusterMount mount) {
+        return act("mount", mount.point(), mountLine(mount)).describedAs("Mount " + mount.point());
+    }
+
+    public static String mountLine(ClusterMount mount) {
         String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
         String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
         String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
         String source = VeritasNames.mountPoint(device);
         String point = VeritasNames.mountPoint(mount.point());
-        String line = CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
-        return act("mount", mount.point(), line).describedAs("Mount " + mount.point());
+        return CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
     }
 
     /** Whether the mount is unlocked, or has a key that {@code vxumount} cannot mistake for further options. */

@@ -76,7 +76,7 @@ final class Bodies {
                 List.of(),
                 List.of(new Plan.Finding(blocked ? "blocks" : "needs consent", "racks", "One client is left.", null)),
                 List.of(clients),
-                List.of(new Plan.Step(1, "db-1", null, "Reboot the host", "change")),
+                List.of(new Plan.Step(1, "db-1", null, "Reboot the host", "change", null)),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -149,7 +149,7 @@ final class Bodies {
 
     static ClusterEntry cluster(String state, boolean checking, HoldEntry hold) {
         return new ClusterEntry(
-                "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), List.of(), null,
-                hold);
+                "racks", "hosts", state, false, "", AT, AT, checking, null, List.of(), List.of(), List.of(), List.of(),
+                null, hold);
     }
 }

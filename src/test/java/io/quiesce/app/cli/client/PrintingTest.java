@@ -35,7 +35,7 @@ class PrintingTest {
                 List.of("db-2 stays on."),
                 List.of(),
                 List.of(),
-                List.of(new Plan.Step(1, "db-1", "master", "Run\nsync", "change")),
+                List.of(new Plan.Step(1, "db-1", "master", "Run\nsync", "change", null)),
                 List.of(new Plan.Change("added", "db-1", "Stop ledger")),
                 List.of(new Plan.Guest("db-1", "mail-vm", "running", null)),
                 List.of(new Plan.Volume("vol-7", "oracle", "mount")),

@@ -22,7 +22,7 @@ public final class Notices {
                 "t1",
                 "ovs-east",
                 "",
-                "Shut down environment",
+                "Open vStorage: shut down environment",
                 what,
                 kind == NoticeKind.QUESTION ? what : "",
                 "",

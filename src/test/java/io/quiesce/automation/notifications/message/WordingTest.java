@@ -23,7 +23,7 @@ class WordingTest {
     @Test
     void saysHowARunEnded() {
         assertThat(Wording.title(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Environment is off")))
-                .isEqualTo("ovs-east: \"Shut down environment\" has ended: Environment is off");
+                .isEqualTo("ovs-east: \"Open vStorage: shut down environment\" has ended: Environment is off");
     }
 
     @Test
@@ -32,7 +32,7 @@ class WordingTest {
                 .isEqualTo(
                         """
                         Cluster: ovs-east
-                        Runbook: Shut down environment
+                        Runbook: Open vStorage: shut down environment
                         Since: 2026-03-01 03:00:00 UTC
                         Who may answer: operator, approver
                         Taken by: bob""");

@@ -17,7 +17,7 @@ class BeforeRebootTest {
         assertThat(BeforeReboot.warning(cvm.member("vx2")))
                 .contains(
                         "Before vx2 is rebooted or switched off, close its GAB ports (open: f, h), or another node may"
-                                + " panic. 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+                                + " panic. 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
     }
 
     @Test

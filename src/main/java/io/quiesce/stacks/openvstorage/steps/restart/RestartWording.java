@@ -16,11 +16,14 @@ import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.PresenceBeforeRestart;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShownCommands;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Words the plan of a restart for its approver. */
 final class RestartWording {
@@ -67,19 +70,37 @@ final class RestartWording {
         switchOn.add(plan.backends(), "backend", "its disks are mounted");
         plan.masters().forEach(node -> switchOn.add(List.of(node), "master", "an Arakoon process runs"));
         table.nextNumber();
-        plan.masters().forEach(node -> table.add(node, "master", change, "start RabbitMQ if it does not run"));
+        plan.masters()
+                .forEach(node -> table.add(
+                        node, "master", change, "start RabbitMQ if it does not run", ShownCommands.START_RABBITMQ));
         switchOn.add(plan.extras(), "extra", "it answers");
         table.nextNumber();
-        table.add("all", null, change, "wait for the backend, check services and vPools, start what is down");
+        table.add(
+                "all",
+                null,
+                change,
+                "wait for the backend, check services and vPools, start what is down",
+                ShownCommands.REPAIR);
         table.nextNumber();
-        Map<String, Integer> machines = new TreeMap<>();
-        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
-        machines.forEach(
-                (node, count) -> table.add(node, null, change, "start " + Naming.counted(count, "virtual machine")));
+        plan.machines().stream()
+                .collect(Collectors.groupingBy(
+                        MachineToStart::node,
+                        TreeMap::new,
+                        Collectors.mapping(MachineToStart::name, Collectors.toList())))
+                .forEach((node, guests) -> table.add(
+                        node,
+                        null,
+                        change,
+                        "start " + Naming.counted(guests.size(), "virtual machine"),
+                        ShownCommands.virsh("start", guests)));
         table.nextNumber();
         plan.unflushed()
-                .forEach(data ->
-                        table.add(data.node().isEmpty() ? "all" : data.node(), null, change, RestartPlan.VERIFY_FLUSH));
+                .forEach(data -> table.add(
+                        data.node().isEmpty() ? "all" : data.node(),
+                        null,
+                        change,
+                        RestartPlan.VERIFY_FLUSH,
+                        ShownCommands.FLUSH));
         return table.rows();
     }
 
@@ -92,17 +113,19 @@ final class RestartWording {
             for (String node : nodes) {
                 PresenceBeforeRestart state = states.get(node);
                 if (state == null || state.presence() != NodePresence.UP) {
-                    table.add(node, role, change, action(node) + " and wait until " + goal);
+                    boolean hasBmc =
+                            cluster.node(node).filter(Node::canBeSwitchedOn).isPresent();
+                    String action = hasBmc ? "switch on" : "ask a person to switch it on";
+                    table.add(
+                            node,
+                            role,
+                            change,
+                            action + " and wait until " + goal,
+                            hasBmc ? ShownCommands.POWER_ON : null);
                 } else if (!isShort) {
                     table.add(node, role, StepKind.wait, "is on already; wait until " + goal);
                 }
             }
-        }
-
-        private String action(String node) {
-            return cluster.node(node).filter(Node::canBeSwitchedOn).isPresent()
-                    ? "switch on"
-                    : "ask a person to switch it on";
         }
     }
 }

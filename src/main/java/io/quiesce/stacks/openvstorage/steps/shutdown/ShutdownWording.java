@@ -13,6 +13,7 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShownCommands;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.util.HashMap;
@@ -41,19 +42,22 @@ final class ShutdownWording {
         ShutdownPlan plan = surveyed.plan();
         String node = plan.server();
         NumberedRows table = new NumberedRows();
-        addRow(
-                table,
-                node,
-                "stop ",
-                plan.machines().stream().map(MachineToStop::name).toList());
+        List<String> guests = plan.machines().stream().map(MachineToStop::name).toList();
+        addRow(table, node, "stop ", guests, ShownCommands.virsh("shutdown", guests));
         addRow(
                 table,
                 node,
                 "flush its volumes of ",
-                plan.pools().stream().map(PoolToFlush::vpool).toList());
-        table.add("all", null, change, RebootPlan.CHECK);
+                plan.pools().stream().map(PoolToFlush::vpool).toList(),
+                ShownCommands.FLUSH);
+        table.add("all", null, change, RebootPlan.CHECK, ShownCommands.REPAIR);
         table.nextNumber();
-        addRow(table, node, "start ", reboot.guestsToStart(plan));
+        addRow(
+                table,
+                node,
+                "start ",
+                reboot.guestsToStart(plan),
+                ShownCommands.virsh("start", reboot.guestsToStart(plan)));
         table.add("all", null, StepKind.wait, "wait until the transaction logs are in sync");
         return PlanView.of(lease, "reboot %s of %s".formatted(node, plan.cluster()), table.rows(), surveyed.findings())
                 .withOthers(fateOfOtherNodes(lease, plan))
@@ -61,9 +65,9 @@ final class ShutdownWording {
     }
 
     /** Names all objects, since the plan of a series has no table of guests. */
-    private static void addRow(NumberedRows table, String node, String verb, List<String> objects) {
+    private static void addRow(NumberedRows table, String node, String verb, List<String> objects, String command) {
         if (!objects.isEmpty()) {
-            table.add(node, null, change, verb + Naming.all(objects));
+            table.add(node, null, change, verb + Naming.all(objects), command);
             table.nextNumber();
         }
     }
@@ -81,28 +85,41 @@ final class ShutdownWording {
     private static List<PlanRow> steps(ShutdownPlan plan) {
         Map<String, String> roles = roles(plan);
         NumberedRows table = new NumberedRows();
-        Map<String, Integer> machines = new TreeMap<>();
-        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
-        machines.forEach((node, count) ->
-                table.add(node, roles.get(node), change, "stop " + Naming.counted(count, "virtual machine")));
+        plan.machines().stream()
+                .collect(Collectors.groupingBy(
+                        MachineToStop::node,
+                        TreeMap::new,
+                        Collectors.mapping(MachineToStop::name, Collectors.toList())))
+                .forEach((node, guests) -> table.add(
+                        node,
+                        roles.get(node),
+                        change,
+                        "stop " + Naming.counted(guests.size(), "virtual machine"),
+                        ShownCommands.virsh("shutdown", guests)));
         table.nextNumber();
         plan.pools().stream()
                 .filter(pool -> !pool.volumes().isEmpty())
                 .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
-                .forEach((node, pools) -> table.add(node, roles.get(node), change, flushText(pools)));
+                .forEach((node, pools) ->
+                        table.add(node, roles.get(node), change, flushText(pools), ShownCommands.FLUSH));
         addPowerOff(table, plan.extras(), roles);
         for (NodeToPowerOff master : plan.masters()) {
             table.nextNumber();
-            table.add(master.node(), roles.get(master.node()), change, "power off after the nodes above are off");
+            table.add(
+                    master.node(),
+                    roles.get(master.node()),
+                    change,
+                    "power off after the nodes above are off",
+                    ShownCommands.POWER_OFF);
         }
         addPowerOff(table, plan.backends(), roles);
         return table.rows();
     }
 
     private static void addPowerOff(NumberedRows table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
-        String what = nodes.size() == 1 ? "power off" : "power off, together with the others of this number";
+        String what = nodes.size() == 1 ? "power off" : "power off, all at the same time";
         table.nextNumber();
-        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what));
+        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what, ShownCommands.POWER_OFF));
     }
 
     private static Map<String, String> roles(ShutdownPlan plan) {

@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 
 /** Skips applications that are not running. */
 @Described(
-        name = "Halt applications outside VCS",
+        name = "Stop applications outside VCS",
         version = 2,
-        text = "The step halts the applications of the approved plan that VCS does not manage. It halts "
+        text = "The step stops the applications of the approved plan that VCS does not manage. It stops "
                 + "them one by one, in the order of the inventory. It uses the commands that the inventory "
-                + "gives. It waits until it sees that each application is halted.",
+                + "gives. It waits until it sees that each application is stopped.",
         destructive = true,
         plan = true)
 @Component

@@ -21,10 +21,10 @@ import org.springframework.stereotype.Component;
 
 /** Halts one group at a time, and skips groups that are already offline on the node. */
 @Described(
-        name = "Halt service groups",
+        name = "Stop service groups",
         keywords = {"VCS"},
         version = 2,
-        text = "The step halts each service group of the approved plan that mounts nothing, parents "
+        text = "The step stops each service group of the approved plan that mounts nothing, parents "
                 + "before children. It asks VCS to switch the group to another node or to take it offline. "
                 + "It waits until VCS says that this is done.",
         destructive = true,
@@ -78,6 +78,6 @@ final class HaltServiceGroups implements Step {
                 ? groups.offline(round.node(), group, host)
                 : groups.switchTo(round.node(), group, move.to());
         return round.afterRequest(
-                answer, "VCS refused to halt the service group " + group, VxvmStepSentences.notOffline(group, vcs));
+                answer, "VCS refused to stop the service group " + group, VxvmStepSentences.notOffline(group, vcs));
     }
 }

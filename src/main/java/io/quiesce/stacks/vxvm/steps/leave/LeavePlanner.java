@@ -79,8 +79,11 @@ public final class LeavePlanner {
                 cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
         List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of(), lines);
         SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots, earlier);
-        ShownPlan shown =
-                plans.keep(context.runId(), surveyed, step, LeaveWording.view(lease, surveyed, survey.openness()));
+        ShownPlan shown = plans.keep(
+                context.runId(),
+                surveyed,
+                step,
+                LeaveWording.view(lease, context.cluster(), surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

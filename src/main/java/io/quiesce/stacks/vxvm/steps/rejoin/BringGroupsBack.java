@@ -56,12 +56,12 @@ final class BringGroupsBack implements Step {
             Optional<Application> application = application(round.context(), name);
             if (application.isEmpty()) {
                 return round.failed(
-                        NOT_IN_INVENTORY, "%s was halted and is not in the inventory any more.".formatted(name));
+                        NOT_IN_INVENTORY, "%s was stopped and is not in the inventory any more.".formatted(name));
             }
             if (!application.get().mayRunOn(round.node().node())) {
                 return round.failed(
                         NOT_IN_INVENTORY,
-                        "%s was halted on this node, which the inventory no longer names for it.".formatted(name));
+                        "%s was stopped on this node, which the inventory no longer names for it.".formatted(name));
             }
             Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});
             if (unfinished.isPresent()) {

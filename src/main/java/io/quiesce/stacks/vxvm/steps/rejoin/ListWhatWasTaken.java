@@ -56,7 +56,7 @@ public final class ListWhatWasTaken implements JavaDelegate {
                 .forEach(group -> rows.add(new TakenThing(
                         "service group " + group.group(),
                         group.to().isEmpty() ? "taken offline here" : "switched to " + group.to())));
-        record.applications().forEach(name -> rows.add(new TakenThing("application " + name, "halted")));
+        record.applications().forEach(name -> rows.add(new TakenThing("application " + name, "stopped")));
         record.primaries().forEach(point -> rows.add(new TakenThing("CFS primary of " + point, "moved away")));
         record.mounts().forEach(mount -> rows.add(new TakenThing(mount.point(), "unmounted")));
         return rows;

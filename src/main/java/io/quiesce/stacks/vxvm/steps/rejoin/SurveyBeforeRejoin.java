@@ -2,10 +2,12 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -49,8 +51,10 @@ final class SurveyBeforeRejoin implements PlanSurvey {
     private final UndoneChanges undone;
     private final NewPlans plans;
     private final HostCheck hosts;
+    private final OpenChanges open;
 
-    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
+    SurveyBeforeRejoin(OpenChanges open, NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
+        this.open = open;
         this.changes = changes;
         this.undone = undone;
         this.plans = plans;
@@ -71,7 +75,10 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         undone.close(context, looks);
         Optional<DatedLeaveRecord> lastLeave = changes.pending(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
-        List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
+        // such as a hook that has run before a leave which never took place
+        boolean hasDrawnChange =
+                open.on(cluster.name(), List.of(node)).stream().anyMatch(change -> change.is(OpenChange.DRAWN));
+        List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent() || hasDrawnChange);
         List<String> answering = looks.values().stream()
                 .flatMap(look -> look.asOptional().stream())
                 .map(Member::node)
@@ -83,7 +90,8 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 plan,
                 hosts.addTo(findings, context, answering, List.of(), lines),
                 lastLeave.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY));
-        ShownPlan shown = plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
+        ShownPlan shown =
+                plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, context.cluster(), surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

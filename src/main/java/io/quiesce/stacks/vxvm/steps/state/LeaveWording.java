@@ -1,6 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
@@ -16,20 +18,22 @@ public final class LeaveWording {
 
     private LeaveWording() {}
 
-    public static PlanView view(Lease lease, SurveyedLeave surveyed, Reading<Openness> openness) {
+    public static PlanView view(Lease lease, Cluster cluster, SurveyedLeave surveyed, Reading<Openness> openness) {
         LeavePlan plan = surveyed.plan();
         String title =
                 (surveyed.reboots() ? "reboot %s of %s" : "take %s out of %s").formatted(plan.node(), plan.cluster());
-        return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts()), surveyed.findings())
+        return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts(cluster.applications())), surveyed.findings())
                 .withOthers("While %s %s, no node can use the shared disks. That usually takes seconds."
                         .formatted(plan.node(), surveyed.reboots() ? "leaves or joins" : "leaves"))
                 .withVolumes(volumes(openness));
     }
 
-    public static PlanView view(Lease lease, SurveyedRejoin surveyed) {
+    public static PlanView view(Lease lease, Cluster cluster, SurveyedRejoin surveyed) {
         RejoinPlan plan = surveyed.plan();
         String title = "bring %s back into %s".formatted(plan.node(), plan.cluster());
-        return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts()), surveyed.findings())
+        LeaveRecord taken = surveyed.taken();
+        List<PlannedAct> acts = taken == null ? plan.acts() : plan.acts(taken, cluster.applications());
+        return PlanView.of(lease, title, PlanRow.numbered(acts), surveyed.findings())
                 .withOthers(
                         plan.leaveRun().isEmpty()
                                 ? "No leave of this node is open: nothing is put back."

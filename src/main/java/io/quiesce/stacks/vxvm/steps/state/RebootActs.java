@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.inventory.Application;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -17,14 +18,14 @@ final class RebootActs {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>();
         if (plan.actor() == Actor.VCS) {
-            acts.add(new PlannedAct(node, "stop VCS: " + GabClients.STOP_VCS));
+            acts.add(new PlannedAct(node, "stop VCS").sending(() -> GabClients.STOP_VCS));
         }
-        acts.add(new PlannedAct(node, "stop CFS if it runs: " + GabClients.STOP_CFS));
+        acts.add(new PlannedAct(node, "stop CFS if it runs").sending(() -> GabClients.STOP_CFS));
         acts.add(new PlannedAct(node, "verify that GAB ports f, h, u, v and w are closed").ofKind(StepKind.check));
         return acts;
     }
 
-    static List<PlannedAct> after(LeavePlan plan, LeaveRecord earlier) {
-        return RejoinPlan.afterReboot(plan, earlier).acts();
+    static List<PlannedAct> after(LeavePlan plan, LeaveRecord earlier, List<Application> applications) {
+        return RejoinPlan.afterReboot(plan, earlier).acts(RejoinPlan.takenBy(plan, earlier), applications);
     }
 }

@@ -5,18 +5,22 @@ import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.inventory.Application;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeaveActs;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroups;
+import io.quiesce.stacks.vxvm.volumes.Mounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The plan for bringing a node back into its cluster.
@@ -62,18 +66,6 @@ public record RejoinPlan(
 
     /** Returns the plan that undoes this leave and what earlier runs took, once the node has left cleanly. */
     static RejoinPlan afterReboot(LeavePlan leave, LeaveRecord earlier) {
-        LeaveRecord taken = new LeaveRecord(
-                leave.node(),
-                leave.moves().stream()
-                        .map(move -> move.mounts() ? move.withoutSwitch() : move)
-                        .toList(),
-                leave.applications(),
-                leave.mounts(),
-                leave.primaries().stream().map(PrimaryMove::point).toList(),
-                LeaveProgress.OUT,
-                Map.of(),
-                leave.mirrors(),
-                false);
         return new RejoinPlan(
                 leave.cluster(),
                 leave.node(),
@@ -84,7 +76,22 @@ public record RejoinPlan(
                 Membership.USER_INITIATED_STOP,
                 "",
                 "",
-                undoing(earlier.followedBy(taken)));
+                undoing(takenBy(leave, earlier)));
+    }
+
+    static LeaveRecord takenBy(LeavePlan leave, LeaveRecord earlier) {
+        return earlier.followedBy(new LeaveRecord(
+                leave.node(),
+                leave.moves().stream()
+                        .map(move -> move.mounts() ? move.withoutSwitch() : move)
+                        .toList(),
+                leave.applications(),
+                leave.mounts(),
+                leave.primaries().stream().map(PrimaryMove::point).toList(),
+                LeaveProgress.OUT,
+                Map.of(),
+                leave.mirrors(),
+                false));
     }
 
     public Target target() {
@@ -110,31 +117,58 @@ public record RejoinPlan(
     /** Returns the plan as rows, in the order in which they run. */
     @Override
     public List<PlannedAct> acts() {
-        String how = actor == Actor.VCS ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
-        Stream<PlannedAct> joining = Stream.of(
-                new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait),
-                new PlannedAct(node, "join the cluster" + how));
-        PlannedAct resync = new PlannedAct(node, "wait until no volume is resynchronising").ofKind(StepKind.wait);
-        return Stream.of(joining, back.stream().map(text -> new PlannedAct(node, text)), Stream.of(resync))
-                .flatMap(acts -> acts)
-                .toList();
+        return around(back.stream().map(text -> new PlannedAct(node, text)).toList());
+    }
+
+    /** Like {@link #acts()}, with the commands that put back what was taken. */
+    List<PlannedAct> acts(LeaveRecord taken, List<Application> applications) {
+        return around(undoing(taken, node, host, applications));
+    }
+
+    private List<PlannedAct> around(List<PlannedAct> puttingBack) {
+        boolean isByVcs = actor == Actor.VCS;
+        String how = isByVcs ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
+        List<PlannedAct> acts = new ArrayList<>();
+        acts.add(new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait));
+        acts.add(new PlannedAct(node, "join the cluster" + how)
+                .sending(() -> isByVcs
+                        ? "systemctl start vcs  # or hastart; only if VCS does not run\n"
+                                + ServiceGroups.line("online", cvmGroup, host)
+                        : Clustering.START_NODE));
+        acts.addAll(puttingBack);
+        acts.add(new PlannedAct(node, "wait until no volume is resynchronising").ofKind(StepKind.wait));
+        return List.copyOf(acts);
     }
 
     /** Returns the texts for {@link #back}. They are part of the hash. */
     public static List<String> undoing(LeaveRecord record) {
-        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
-        List<String> texts = new ArrayList<>();
-        groups.stream().filter(GroupMove::mounts).forEach(move -> texts.add(bringingBack(move)));
-        LeaveRecord.lastFirst(record.mounts()).forEach(mount -> texts.add("mount " + mount.point()));
-        groups.stream().filter(move -> !move.mounts()).forEach(move -> texts.add(bringingBack(move)));
-        LeaveRecord.lastFirst(record.applications()).forEach(name -> texts.add("start " + name));
-        record.primaries().forEach(point -> texts.add("become CFS primary of " + point + " again"));
-        return texts;
+        return undoing(record, "", "", List.of()).stream().map(PlannedAct::what).toList();
     }
 
-    private static String bringingBack(GroupMove move) {
-        return move.to().isEmpty()
-                ? "bring the service group %s online".formatted(move.group())
-                : "switch the service group %s back from %s".formatted(move.group(), move.to());
+    private static List<PlannedAct> undoing(
+            LeaveRecord record, String node, String host, List<Application> applications) {
+        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
+        List<PlannedAct> acts = new ArrayList<>();
+        groups.stream().filter(GroupMove::mounts).forEach(move -> acts.add(bringingBack(move, node, host)));
+        LeaveRecord.lastFirst(record.mounts())
+                .forEach(mount -> acts.add(
+                        new PlannedAct(node, "mount " + mount.point()).sending(() -> Mounts.mountLine(mount))));
+        groups.stream().filter(move -> !move.mounts()).forEach(move -> acts.add(bringingBack(move, node, host)));
+        LeaveRecord.lastFirst(record.applications())
+                .forEach(name -> acts.add(LeaveActs.withLine(
+                        new PlannedAct(node, "start " + name), name, applications, Application::start)));
+        record.primaries()
+                .forEach(point -> acts.add(new PlannedAct(node, "become CFS primary of " + point + " again")
+                        .sending(() -> Mounts.primaryLine(point))));
+        return acts;
+    }
+
+    private static PlannedAct bringingBack(GroupMove move, String node, String host) {
+        boolean wasSwitched = !move.to().isEmpty();
+        String what = wasSwitched
+                ? "switch the service group %s back from %s".formatted(move.group(), move.to())
+                : "bring the service group %s online".formatted(move.group());
+        return new PlannedAct(node, what)
+                .sending(() -> ServiceGroups.line(wasSwitched ? "switch" : "online", move.group(), host));
     }
 }

@@ -4,6 +4,8 @@ import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.Surveyed;
+import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.plan.LeaveActs;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import java.util.List;
@@ -50,19 +52,26 @@ public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean rebo
 
     @Override
     public List<PlannedAct> acts() {
+        return acts(List.of());
+    }
+
+    /** @param applications those of the inventory, for their commands */
+    List<PlannedAct> acts(List<Application> applications) {
         return reboots
                 ? Stream.of(
-                                resumes() ? plan.haltingActs() : plan.acts(),
+                                resumes()
+                                        ? LeaveActs.haltingActs(plan, applications)
+                                        : LeaveActs.of(plan, applications),
                                 RebootActs.before(plan),
-                                RebootActs.after(plan, earlier))
+                                RebootActs.after(plan, earlier, applications))
                         .flatMap(List::stream)
                         .toList()
-                : plan.acts();
+                : LeaveActs.of(plan, applications);
     }
 
     @Override
     public int actsAfterReboot() {
-        return reboots ? RebootActs.after(plan, earlier).size() : 0;
+        return reboots ? RebootActs.after(plan, earlier, List.of()).size() : 0;
     }
 
     /** The other steps move groups, primaries and the master, and so send changes to the remaining members too. */

@@ -24,7 +24,7 @@ class ListWhatWasTakenTest {
                 .containsExactly(
                         new TakenThing("service group oradb", "switched to vx-1"),
                         new TakenThing("service group ora_mnt", "taken offline here"),
-                        new TakenThing("application collector", "halted"),
+                        new TakenThing("application collector", "stopped"),
                         new TakenThing("CFS primary of /weblogs", "moved away"),
                         new TakenThing("/data", "unmounted"));
     }

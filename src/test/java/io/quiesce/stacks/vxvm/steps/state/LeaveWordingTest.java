@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Stack;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
@@ -28,6 +30,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LeaveWordingTest {
+
+    private static final Cluster CLUSTER = new Cluster("vx", Stack.called("any"), List.of(), List.of());
 
     private static final Reading<Openness> NOTHING_OPEN =
             new Reading.Read<>(new Openness(3, List.of(), List.of(), Map.of()));
@@ -81,12 +85,13 @@ class LeaveWordingTest {
     private static PlanView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
         return LeaveWording.view(
                 lease("vxvm-clean-leave"),
+                CLUSTER,
                 new SurveyedLeave(plan, List.of(findings), false, LeaveRecord.EMPTY),
                 openness);
     }
 
     private static PlanView rejoin(RejoinPlan plan) {
-        return LeaveWording.view(lease("vxvm-rejoin"), new SurveyedRejoin(plan, List.of(), null));
+        return LeaveWording.view(lease("vxvm-rejoin"), CLUSTER, new SurveyedRejoin(plan, List.of(), null));
     }
 
     private static RejoinPlan back(Actor actor, String run, List<String> back) {
@@ -110,18 +115,18 @@ class LeaveWordingTest {
                 .containsExactly(
                         tuple(1, "vx-1", "switch the service group oradb to vx-2.lab"),
                         tuple(2, "vx-1", "take the service group web offline"),
-                        tuple(3, "vx-1", "halt collector"),
+                        tuple(3, "vx-1", "stop collector"),
                         tuple(4, "vx-1", "wait until nobody uses a shared volume"),
                         tuple(5, "vx-2", "become CFS primary of /oradata"),
                         tuple(6, "vx-1", "take the service group ora_mnt offline, which unmounts its file systems"),
                         tuple(7, "vx-1", "unmount /raw"),
-                        tuple(8, "vx-1", "prove every volume of every shared disk group closed"),
+                        tuple(8, "vx-1", "check that every volume of every shared disk group is closed"),
                         tuple(9, "vx-2", "take over the master role"),
                         tuple(
                                 10,
                                 "vx-1",
                                 "leave the cluster: VCS takes the group cvm offline; from here on there is no way back"),
-                        tuple(11, "vx-2, vx-3", "prove from here, and from the node, that it has left"));
+                        tuple(11, "vx-2, vx-3", "check here, and on the node, that it has left"));
     }
 
     @Test
@@ -130,9 +135,9 @@ class LeaveWordingTest {
                 .extracting(PlanRow::what)
                 .containsExactly(
                         "wait until nobody uses a shared volume",
-                        "prove every volume of every shared disk group closed",
+                        "check that every volume of every shared disk group is closed",
                         "leave the cluster; from here on there is no way back",
-                        "prove from here, and from the node, that it has left");
+                        "check here, and on the node, that it has left");
     }
 
     @Test

@@ -1,13 +1,14 @@
-// Opens the run's page after a person starts a run or completes a task. Tasklist itself would be empty then.
+// Follows the run after a person has submitted one of Tasklist's own forms.
 
-import { fetchJson, RunSource, urlOf } from '../../../../../assets/runs/source.js';
+import { fetchJson, urlOf } from '../../../../../assets/runs/source.js';
+import { followRun } from './follow.js';
 
 const SUBMIT_PATH = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-form|start|complete)$/;
 
-async function openRunPage(kind, id, responseText) {
+async function followSubmitted(kind, id, responseText) {
   const run = kind === 'task' ? (await fetchJson(urlOf(`runs/of-task/${id}`))).run : JSON.parse(responseText).id;
   if (run) {
-    location.assign(new RunSource(run).address());
+    followRun(run);
   }
 }
 
@@ -18,7 +19,7 @@ XMLHttpRequest.prototype.open = function (method, url, ...more) {
   if (submission) {
     this.addEventListener('load', () => {
       if (this.status >= 200 && this.status < 300) {
-        openRunPage(submission[1], submission[2], this.responseText).catch(error => console.error(error));
+        followSubmitted(submission[1], submission[2], this.responseText).catch(error => console.error(error));
       } else {
         // The error message is at the top of the form.
         setTimeout(() => document.querySelectorAll('.modal, .modal-body')

@@ -3,6 +3,7 @@
 import { element } from '../../../../../assets/runs/elements.js';
 import { Questions } from '../../../../../assets/runs/questions.js';
 import { runTab } from '../../../../../assets/runs/tab.js';
+import { followRun } from '../after/follow.js';
 
 export default runTab({
   id: 'quiesce-answer',
@@ -13,9 +14,9 @@ export default runTab({
   lookupPath: ({ taskId }) => `runs/of-task/${encodeURIComponent(taskId)}`,
 
   fill(host, source, instance, showError, { taskId }) {
-    const section = element('section', { 'data-run': source.run });
+    const section = element('section', { class: 'ask-compact', 'data-run': source.run });
     host.append(section);
-    const questions = new Questions(section, { only: taskId, onAnswered: () => location.assign(source.address()) });
+    const questions = new Questions(section, { only: taskId, onAnswered: () => followRun(source.run) });
     return () => questions.stop();
   },
 });

@@ -1,0 +1,96 @@
+package io.quiesce.run.execution;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.run.step.Failure;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * What the form of a failure says beyond the failure itself. Pure.
+ *
+ * @param headline follows the name of the cluster
+ */
+record FailureWords(String headline, String advice) {
+
+    /** The fields that these words add to the variable {@code failure}. */
+    static final Set<String> FIELDS = Set.of("headline", "advice");
+
+    private static final int MAX_NAMED = 3;
+
+    /** @param label the name of the step in the diagram */
+    static ObjectNode addTo(Failure failure, String label) {
+        FailureWords words = of(failure, label);
+        return ((ObjectNode) Json.treeOf(failure))
+                .put("headline", words.headline)
+                .put("advice", words.advice);
+    }
+
+    private static FailureWords of(Failure failure, String label) {
+        List<String> nodes =
+                failure.node().isEmpty() ? List.of() : List.of(failure.node().split(", "));
+        String who = nodes.isEmpty() ? "a node" : Naming.firstFew(nodes, MAX_NAMED);
+        String where = nodes.isEmpty() ? "" : " on " + who;
+        String has = who + (nodes.size() > 1 ? " have" : " has");
+        String step = "“" + label + "”";
+        return switch (Objects.toString(failure.code(), "")) {
+            case "step.cannot-spare" ->
+                new FailureWords(
+                        "the cluster cannot spare " + who + " now",
+                        "Repair what is named here, then choose Retry. If that has to wait, choose Skip or Abandon.");
+            case "step.on-battery" ->
+                new FailureWords(
+                        "the power has failed, so " + who + " is not taken down",
+                        "Choose Abandon, so that the shutdown can begin. Choose Retry only when the power is back.");
+            case "step.no-answer", "step.not-sent" ->
+                new FailureWords(
+                        "Quiesce gets no usable answer from " + who,
+                        "Check power, network and the SSH login, then choose Retry.");
+            case "step.connection-lost" ->
+                new FailureWords(
+                        "the connection to " + who + " broke during " + step,
+                        "The command may have taken effect. Choose Retry when SSH works again: Quiesce looks first.");
+            case "step.timed-out" ->
+                new FailureWords(
+                        step + " has not finished in time" + where,
+                        "See whether it is slow or hangs. Retry gives it the same time again.");
+            case "step.check-failed" ->
+                new FailureWords(
+                        "the check " + step + " does not pass" + where,
+                        "Repair what the check reports, then choose Retry.");
+            case "step.node-busy" ->
+                new FailureWords(
+                        "something on " + who + " must not be interrupted", "Let it finish, then choose Retry.");
+            case "step.node-not-up", "step.boot-not-finished" ->
+                new FailureWords(
+                        has + " not come up",
+                        "Look at the console and the BMC. Choose Retry when the boot has finished.");
+            case "step.node-not-down" ->
+                new FailureWords(
+                        has + " not been seen to go down",
+                        "Look at the console and the BMC. Choose Retry when the shutdown has finished.");
+            case "step.node-not-switched-on", "step.bmc-login-refused" ->
+                new FailureWords(
+                        "Quiesce cannot control the power of " + who,
+                        "Repair the BMC or press the power button yourself, then choose Retry.");
+            case "step.units-failed", "step.still-needs-reboot", "step.renamed" ->
+                new FailureWords(
+                        has + " rebooted, but not all is well",
+                        "Repair what is named here, then choose Retry. There is no second reboot.");
+            case "step.other-machine", "step.unexpected-reboot" ->
+                new FailureWords(
+                        who + " is not as the plan found it",
+                        "Find out who has worked on it. Usually choose Abandon, and make a new plan.");
+            case "series.child-not-done", "series.child-not-started" ->
+                new FailureWords(
+                        "the series has stopped at " + who,
+                        "Repair " + who + " before you go on. If you cannot do that now, choose Abandon.");
+            default ->
+                new FailureWords(
+                        step + " has failed" + where,
+                        "Fix the cause" + where + ", then choose Retry. Nothing happens until somebody answers.");
+        };
+    }
+}

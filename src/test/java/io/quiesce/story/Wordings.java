@@ -1,0 +1,122 @@
+package io.quiesce.story;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.scenario.Desk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Appends each distinct question and end that a test meets to the file of {@code -Dwordings}, in the words of the run's
+ * page. A reader who does not know the code can then judge them.
+ */
+final class Wordings {
+
+    private static final String FILE = System.getProperty("wordings", "");
+    private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+
+    private final JdbcClient jdbc;
+    private final Desk operator;
+
+    Wordings(ApplicationContext beans) {
+        this.jdbc = beans.getBean(JdbcClient.class);
+        this.operator = new Desk(beans.getEnvironment().getProperty("local.server.port", int.class, 0), "operator");
+    }
+
+    void collect() {
+        if (FILE.isEmpty()) {
+            return;
+        }
+        jdbc
+                .sql(
+                        "select t.ID_, e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
+                                + " where t.TASK_DEF_KEY_ <> 'Task_ApprovePlan'")
+                .query((row, index) -> List.of(row.getString(1), row.getString(2)))
+                .list()
+                .stream()
+                .filter(task -> SEEN.add(task.get(0)))
+                .forEach(task -> operator.get("/runs/%s/questions".formatted(task.get(1)))
+                        .body()
+                        .forEach(asked -> write(question(asked))));
+        jdbc
+                .sql(
+                        "select ID_ from ACT_HI_PROCINST where SUPER_PROCESS_INSTANCE_ID_ is null and STATE_ = 'COMPLETED'"
+                                + " and ID_ not in (select root_id from read_only_run) order by END_TIME_ desc fetch first 3 rows only")
+                .query(String.class)
+                .list()
+                .stream()
+                .filter(SEEN::add)
+                .forEach(run ->
+                        write(end(operator.get("/runs/%s/live".formatted(run)).body())));
+    }
+
+    private static List<String> question(JsonNode asked) {
+        List<String> lines =
+                new ArrayList<>(List.of("## Question: " + asked.path("title").asText()));
+        for (JsonNode part : asked.path("parts")) {
+            lines.add(
+                    part.path("kind").asText().equals("advice")
+                            ? "What to do now:"
+                            : part.path("label").asText());
+            part.path("lines").forEach(line -> lines.add(line.asText()));
+            part.path("rows").forEach(row -> lines.add("  " + row));
+        }
+        asked.path("choices")
+                .forEach(choice -> lines.add("* [%s] %s"
+                        .formatted(
+                                choice.path("label").asText(),
+                                choice.path(choice.path("whyNot").asText().isEmpty() ? "cost" : "whyNot")
+                                        .asText())));
+        return lines;
+    }
+
+    private static List<String> end(JsonNode live) {
+        List<String> lines = new ArrayList<>(List.of(
+                "## End (%s): %s"
+                        .formatted(
+                                live.at("/answer/word").asText(),
+                                live.at("/answer/headline").asText()),
+                "%s ended: %s"
+                        .formatted(
+                                live.at("/run/runbook/name").asText(),
+                                live.at("/run/ending").asText()),
+                "What to do now: " + live.at("/answer/todo").asText()));
+        live.at("/cluster/cautions")
+                .forEach(caution -> lines.add(caution.path("text").asText()));
+        live.at("/cluster/openChanges")
+                .forEach(change -> lines.add("Still in effect: %s %s"
+                        .formatted(
+                                change.path("phrase").asText(),
+                                change.path("node").asText())));
+        JsonNode button = live.at("/cluster/button");
+        lines.add(
+                button.isObject()
+                        ? "* [%s] %s"
+                                .formatted(
+                                        button.path("label").asText(),
+                                        button.path("purpose").asText())
+                        : "");
+        return lines;
+    }
+
+    /** Texts that differ only in numbers and ids count as one. */
+    private static void write(List<String> lines) {
+        String text = lines.stream().filter(line -> !line.isBlank()).collect(Collectors.joining("\n", "", "\n\n"));
+        if (SEEN.add(text.replaceAll("[0-9a-f-]{36}|\\d+", ""))) {
+            try {
+                Files.writeString(Path.of(FILE), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}
