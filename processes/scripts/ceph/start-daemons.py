@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Starts them with systemctl. A daemon that is disabled, or was stopped before, stays stopped.
+# Starts Ceph daemons, except those that are disabled or were stopped before.
 # uses: host_units.py plugin.py units.py
 # Arguments: KIND,KIND... [DAEMONS], such as: osd,mgr "osd.* mgr.a except osd.4"
 from fnmatch import fnmatchcase

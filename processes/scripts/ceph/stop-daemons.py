@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Stops them with systemctl, and checks that they are down.
+# Stops Ceph daemons, and checks that they are down.
 # uses: plugin.py units.py
 # Arguments: KIND..., each one of osd, mds, mgr and mon.
 from typing import List

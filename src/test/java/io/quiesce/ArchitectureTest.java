@@ -78,7 +78,7 @@ class ArchitectureTest {
         Set<String> ofStacks = variablesSetIn("io.quiesce.stacks.openvstorage", "io.quiesce.stacks.vxvm");
         ofStacks.removeAll(variablesSetIn("io.quiesce.steps"));
         // ordinary words that the shared code uses with a meaning of its own
-        ofStacks.removeAll(Set.of("nodes", "differs", "drain", "drained"));
+        ofStacks.removeAll(Set.of("nodes", "differs", "drain", "drained", "healthy"));
         Pattern literal = Pattern.compile("[\"'|](%s)[\"'|]".formatted(String.join("|", ofStacks)));
 
         assertThat(ofStacks).contains("rabbitRuns", "keptOnline");

@@ -114,12 +114,25 @@ function repairOf({ kind, repair }, button, ended) {
   if (!repair) {
     return 'Put it back by hand. The next check of the cluster sees it.';
   }
-  return repair.runbook === button?.runbook && repair.node === button.node
+  return repair.label === button?.label
     ? `Use \u201c${repair.label}\u201d above.` : `Start \u201c${repair.label}\u201d.`;
 }
 
-function showEffects({ cluster: { state, leads, button, openChanges }, kept, run }) {
+// Equal changes on several nodes share a row. One that a finding states in the same words needs none.
+function changeRows(changes, problems) {
+  const rows = new Map();
+  for (const change of changes) {
+    if (!problems.some(({ sentence, nodes }) => sentence === `${change.phrase}.` && nodes.includes(change.node))) {
+      const key = JSON.stringify([change.phrase, change.kind, change.repair?.label]);
+      rows.set(key, { ...change, nodes: [...rows.get(key)?.nodes ?? [], change.node].filter(Boolean).sort() });
+    }
+  }
+  return [...rows.values()];
+}
+
+function showEffects({ cluster: { state, leads, button, openChanges: changes }, kept, run }) {
   const problems = leads ? state.problems : [];
+  const openChanges = changeRows(changes, problems);
   show(byId('effects-section'), problems.length + openChanges.length > 0);
   const counts = [
     openChanges.length > 0 && counted(openChanges.length, 'open change', 'open changes'),
@@ -134,7 +147,7 @@ function showEffects({ cluster: { state, leads, button, openChanges }, kept, run
   fillIfChanged(byId('effects'), [problems, openChanges, state?.passed, button, run.ended], () => [
     ...problems.map(problem => row(state.off ? 'note' : problem.status.toLowerCase(), problem.sentence.replace(/\.$/, ''), problem.nodes,
       problem.since, remedyOf(problem, button))),
-    ...openChanges.map(change => row('warning', change.phrase, [change.node].filter(Boolean), change.since,
+    ...openChanges.map(change => row('warning', change.phrase, change.nodes, change.since,
       [repairOf(change, button, run.ended)])),
     problems.length > 0 && state.passed.length > 0 && element('tr', {},
       element('td', { colspan: 4, class: 'q-quiet' }, statusSign('ok', true), state.passed.join(' '))),

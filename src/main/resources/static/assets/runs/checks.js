@@ -45,5 +45,6 @@ function statusOf({ severity, status }) {
 
 // Such as "ce-1, ce-2: The clock is 3 s ahead."
 export function rowSentence({ subjects, sentence }) {
-  return subjects.length > 0 ? `${subjects.join(', ')}: ${sentence}` : sentence;
+  const isNamed = subjects.length === 0 || (subjects.length === 1 && sentence.startsWith(`${subjects[0]} `));
+  return isNamed ? sentence : `${subjects.join(', ')}: ${sentence}`;
 }

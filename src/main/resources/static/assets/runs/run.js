@@ -23,6 +23,7 @@ const LATEST_COMMANDS = 4;
 
 // The decisions that are made on this page, and not at a task.
 const ON_THIS_PAGE = 'the page of the run';
+const SELF_EVIDENT = { Task_ApprovePlan: ' for the plan', Task_ConfirmForce: ' as the second person' };
 const ACTIONS = {
   abort: 'aborted the run', pause: 'asked for a pause', resume: 'withdrew the request for a pause', skip: 'skipped a node',
   requeue: 'requeued a node',
@@ -218,7 +219,8 @@ function showDecisions({ decisions: own, decisionCount, series: ofSeries }) {
   const action = ({ task, choice }) => task === ON_THIS_PAGE && ACTIONS[choice];
   show(byId('decisions-section'), decisions.length > 0);
   setText(byId('decision-count'), truncationNote(own, decisionCount));
-  const answered = ({ label, taskName }) => ['chose ', element('strong', { text: label }), ` at the question \u201c${taskName}\u201d`];
+  const answered = ({ label, task, taskName }) =>
+    ['chose ', element('strong', { text: label }), (label !== 'Withdraw' && SELF_EVIDENT[task]) || ` at the question \u201c${taskName}\u201d`];
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
     element('time', { class: 'q-small', datetime: decision.at, title: moment(decision.at), text: shortTime(decision.at) }),
     element('strong', { text: decision.person }),

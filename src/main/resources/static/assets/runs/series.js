@@ -217,7 +217,7 @@ export class SeriesPanel {
     syncChildren(byId('changes'), changes, ({ at, node, what }) => at + node + what, ({ run, at, node, what }) =>
       element('li', {}, element('time', { class: 'q-small', datetime: at, text: shortTime(at) }),
         element('strong', {}, runLink(this.source, run, turnOf(run) ?? node, '#changes')),
-        element('p', {}, what, turnOf(run) === node ? null : small(` on ${node}`))));
+        element('p', {}, what, turnOf(run) === node ? null : small(` (sent to ${node})`))));
   }
 }
 

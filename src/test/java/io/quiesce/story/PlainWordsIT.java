@@ -76,8 +76,8 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
                 .contains(
                         "Look at the console",
                         "ceph serves data",
-                        "Ceph daemons are stopped (ce-4)",
-                        "noout is set (ce-4)");
+                        "on ce-4, Ceph daemons are stopped",
+                        "on ce-4, noout is set");
     }
 
     @Test

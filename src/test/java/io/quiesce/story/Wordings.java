@@ -38,7 +38,7 @@ final class Wordings {
         }
         jdbc
                 .sql(
-                        "select t.ID_, e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
+                        "select t.ID_, e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_"
                                 + " where t.TASK_DEF_KEY_ <> 'Task_ApprovePlan'")
                 .query((row, index) -> List.of(row.getString(1), row.getString(2)))
                 .list()

@@ -121,7 +121,9 @@ public final class FormReader {
         /** Keeps what a text says about a choice. {@link #choice} later adds it to the cost of that choice. */
         private void addCost(String choice, String markup) {
             String cost = String.join(" ", FormText.paragraphs(markup, feel));
-            costByChoice.merge(choice, cost, (one, more) -> one + " " + more);
+            // a value stays as it is, since it may begin with the name of a host
+            costByChoice.merge(
+                    choice, markup.startsWith("{{") ? cost : capitalized(cost), (one, more) -> one + " " + more);
         }
 
         /** Takes the first line as the label of the output, which is how the shipped forms are written. */
@@ -212,16 +214,19 @@ public final class FormReader {
             String afterName = option.label().substring(name.length());
             String inLabel = afterName.replaceFirst("^:", "").strip();
             String inTexts = costByChoice.getOrDefault(Explained.key(name), "");
-            String cost = Stream.of(inLabel, inTexts)
+            String cost = Stream.of(capitalized(inLabel), inTexts)
                     .filter(text -> !text.isEmpty())
                     .map(FormPass::sentence)
                     .collect(Collectors.joining(" "));
             return new FormChoice(option.value(), name, cost);
         }
 
+        private static String capitalized(String text) {
+            return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+        }
+
         private static String sentence(String text) {
-            String capitalized = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-            return capitalized.matches("(?s).*[.!?:]") ? capitalized : capitalized + ".";
+            return text.matches("(?s).*[.!?:]") ? text : text + ".";
         }
     }
 }

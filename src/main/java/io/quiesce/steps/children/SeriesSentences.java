@@ -81,7 +81,7 @@ final class SeriesSentences {
                 .filter(decision ->
                         decision.comment() != null && !decision.comment().isBlank())
                 .findFirst()
-                .map(last -> " %s wrote: “%s”".formatted(last.person(), last.comment()))
+                .map(last -> " %s wrote: “%s”.".formatted(last.person(), last.comment()))
                 .orElse("");
         return ending.orElse("It was deleted") + "." + comment;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 /** The findings of the host check that every stack shares. */
 public enum HostCode implements FindingCode {
     NO_ANSWER("The node does not answer: {reason}.", "reason"),
-    SHUT_DOWN("The host is off, as the shutdown left it."),
+    SHUT_DOWN("Off since the shutdown."),
     NO_LOGIN("Quiesce cannot log in: {reason}.", "reason"),
     NOT_TRUSTED("Quiesce does not trust the host: {reason}.", "reason"),
     NO_REBOOT_COMMAND(

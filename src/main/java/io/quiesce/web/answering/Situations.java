@@ -72,7 +72,7 @@ final class Situations {
                 .sorted()
                 .toList();
         String things = Naming.verb(names.size(), " %s is ", "s %s are ").formatted(Naming.firstFew(names, MAX_NAMED));
-        return pattern.replace(THINGS, things)
-                + (nodes.isEmpty() ? "" : " (%s)".formatted(Naming.firstFew(nodes, MAX_NAMED)));
+        return (nodes.isEmpty() ? "" : "on %s, ".formatted(Naming.firstFew(nodes, MAX_NAMED)))
+                + pattern.replace(THINGS, things);
     }
 }

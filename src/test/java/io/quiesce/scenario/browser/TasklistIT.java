@@ -57,7 +57,7 @@ class TasklistIT extends ScenarioIT {
             assertThat(tasklist.shown()).contains("A new *fan* <b>today</b>", "ovs-e1", "web01", "files01");
             tasklist.choose("Approve");
             tasklist.complete();
-            pages.sees(By.id("decisions"), "chose Approve at the question “Approve plan”");
+            pages.sees(By.id("decisions"), "chose Approve for the plan");
             pages.sees(By.id("times"), "Stop virtual machines");
 
             tasklist.open("Decide on long flush");

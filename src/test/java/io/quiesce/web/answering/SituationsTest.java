@@ -16,6 +16,8 @@ class SituationsTest {
                         OpenChange.of("n1", "application", "shop", "shop is stopped"),
                         OpenChange.of("", "drawn", "noout is set", "noout is set"))))
                 .containsExactly(
-                        "noout is set", "shop is stopped (n1)", "the virtual machines db, web are stopped (n1, n2)");
+                        "noout is set",
+                        "on n1, shop is stopped",
+                        "on n1, n2, the virtual machines db, web are stopped");
     }
 }

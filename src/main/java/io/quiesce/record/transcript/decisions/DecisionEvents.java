@@ -218,8 +218,17 @@ public final class DecisionEvents {
                         : choice + " for "
                                 + (!quotesWhatWasShown || row.forced().isEmpty()
                                         ? names(scope)
-                                        : Naming.firstFew(row.forced(), NAMED)))
+                                        : Naming.firstFew(
+                                                row.forced().stream()
+                                                        .map(DecisionEvents::withoutId)
+                                                        .toList(),
+                                                NAMED)))
                 + circumstances(row);
+    }
+
+    /** A thing that has a name needs no UUID behind it. The event's details have that. */
+    private static String withoutId(String thing) {
+        return thing.replaceFirst(", \\S*\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "");
     }
 
     private static String circumstances(Row row) {
