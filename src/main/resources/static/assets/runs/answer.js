@@ -58,6 +58,7 @@ function why({ run, cluster, decisions }, checkNow) {
     element('p', {}, ...now, stateAge(run, cluster, checkNow)),
     leads && element('p', { id: 'ending' }, ending,
       isLeftHalfDone ? element('strong', { text: 'Nothing was rolled back.' }) : null),
+    cluster.reboots && element('p', { text: cluster.reboots }),
     ...cautions.filter(caution => caution.kind === 'ALL_CLEAR').map(({ text }) =>
       element('p', {}, statusSign('ok'), text)),
   ].filter(Boolean);

@@ -110,7 +110,11 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
                 .filteredOn(runbook -> runbook.id().equals(SHUTDOWN) && runbook.hasPlan())
                 .flatExtracting(RunbookEntry::variables)
                 .extracting(Field::key, Field::initial)
-                .containsExactly(tuple("reason", ""), tuple("drainLimit", "30 minutes"), tuple("leaveOut", ""));
+                .containsExactly(
+                        tuple("reason", ""),
+                        tuple("notBefore", ""),
+                        tuple("drainLimit", "30 minutes"),
+                        tuple("leaveOut", ""));
 
         String run = started(SHUTDOWN, REASON, null);
         Question approval = question(run);

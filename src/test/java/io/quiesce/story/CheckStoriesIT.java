@@ -195,7 +195,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
                 run.failsAt("Task_CheckByCommand", "Gate on db-2: sdb").because(StepFailureReason.CHECK_FAILED);
         assertThat(failed.shows("failure").path("text").asText()).contains("1 disk has failed.");
         assertThat(failed.shows("failure").path("command").asText()).isEqualTo("check-disks 'hosts'");
-        assertThat(run.page("questions").toString()).contains("hosts: a check has failed");
+        assertThat(run.page("questions").toString()).contains("hosts: the check “Gate” does not pass");
         failed.answer("retry");
         run.failsAt("Task_CheckByCommand").answer("skip");
         run.asks("Task_ConfirmForce").refuses("operator", "confirm").answerAs("approver", "refuse");
@@ -245,7 +245,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
         assertThat(drain.path("rows").toString())
                 .isEqualTo("[{\"what\":\"web-1\",\"node\":\"\",\"state\":\"vms/ledger\",\"left\":\"\"}]");
         assertThat(run.page("questions").toString())
-                .contains("hosts: Clients", "web-1 still has")
+                .contains("hosts: “Clients” has not finished", "web-1 still has")
                 .doesNotContain("Forecast", "Trend");
         assertThat(run.page("live").at("/drain/known").asText()).isEqualTo("web-1 still has vms/ledger open");
         says("db-1", 0);

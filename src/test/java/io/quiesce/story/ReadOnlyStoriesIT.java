@@ -384,7 +384,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
         assertThat(beans.getBean(RefusedAttempts.class).ofTimers())
                 .singleElement()
-                .satisfies(attempt -> assertThat(attempt.text()).startsWith("Shut down hosts, hosts: "));
+                .satisfies(attempt -> assertThat(attempt.text()).startsWith("Linux hosts: shut down, hosts: "));
         assertThat(jobs.createJobQuery()
                         .processDefinitionKey("hosts-shutdown-hourly")
                         .list())

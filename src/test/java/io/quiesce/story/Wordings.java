@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 final class Wordings {
 
     private static final String FILE = System.getProperty("wordings", "");
+    private static final Map<String, String> PRESENCE = Map.of("UP", "on", "DOWN", "off", "UNKNOWN", "unknown");
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
 
     private final JdbcClient jdbc;
@@ -90,6 +92,18 @@ final class Wordings {
                                 live.at("/run/runbook/name").asText(),
                                 live.at("/run/ending").asText()),
                 "What to do now: " + live.at("/answer/todo").asText()));
+        lines.add(live.at("/cluster/reboots").asText());
+        live.path("nodes")
+                .forEach(node -> lines.add("Node %s: %s"
+                        .formatted(
+                                node.path("name").asText(),
+                                PRESENCE.get(node.path("presence").asText()))));
+        live.at("/series/turns")
+                .forEach(turn -> lines.add("Turn %s: %s %s"
+                        .formatted(
+                                turn.path("name").asText(),
+                                turn.path("state").asText(),
+                                turn.path("problem").asText())));
         live.at("/cluster/cautions")
                 .forEach(caution -> lines.add(caution.path("text").asText()));
         live.at("/cluster/openChanges")

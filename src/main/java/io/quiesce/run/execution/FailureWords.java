@@ -16,7 +16,7 @@ import java.util.Set;
 record FailureWords(String headline, String advice) {
 
     /** The fields that these words add to the variable {@code failure}. */
-    static final Set<String> FIELDS = Set.of("headline", "advice");
+    static final Set<String> FIELDS = Set.of("headline", "advice", "whatRetryMeans");
 
     private static final int MAX_NAMED = 3;
 
@@ -25,7 +25,29 @@ record FailureWords(String headline, String advice) {
         FailureWords words = of(failure, label);
         return ((ObjectNode) Json.treeOf(failure))
                 .put("headline", words.headline)
-                .put("advice", words.advice);
+                .put("advice", words.advice)
+                .put("whatRetryMeans", retry(failure));
+    }
+
+    private static String retry(Failure failure) {
+        return switch (Objects.toString(failure.code(), "")) {
+            case "step.cannot-spare", "step.on-battery", "step.node-busy" ->
+                "Quiesce checks again. If nothing is in the way, it goes on to take the node down.";
+            case "step.check-failed" -> "The check is repeated, and the run goes on if it passes.";
+            case "step.node-not-up", "step.boot-not-finished" ->
+                "Quiesce waits for the node again. It sends no second reboot.";
+            case "step.node-not-down" -> "Quiesce checks again whether the node has gone down, and waits for that.";
+            case "step.units-failed", "step.still-needs-reboot", "step.renamed" ->
+                "Quiesce checks the node again. It sends no second reboot.";
+            case "step.reboot-not-requested" -> "The reboot command is sent again.";
+            case "step.timed-out" -> "What still runs gets the same time again, and is not started a second time.";
+            case "step.unexpected-reboot" ->
+                "You accept the reboot. Quiesce checks the state again, and goes on with the plan.";
+            case "series.child-not-done", "series.child-not-started" ->
+                "A new run does the whole job there again, including any drain, and puts everything back."
+                        + " It repeats neither a successful patch nor a proved reboot.";
+            default -> "Quiesce checks the state, tries again what has failed, and goes on with the plan.";
+        };
     }
 
     private static FailureWords of(Failure failure, String label) {

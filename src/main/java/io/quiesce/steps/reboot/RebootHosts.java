@@ -67,7 +67,7 @@ import org.springframework.stereotype.Component;
 final class RebootHosts implements Step {
 
     private static final String SKIPPING =
-            "The run goes on without proof that these nodes have rebooted. One that has got the command may still go down.";
+            "The run treats these nodes as they are, whether they have rebooted or not. One that has got the command may still go down.";
     private static final String NOT_REBOOTED = "These nodes are not rebooted. The run goes on.";
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);

@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShutDownHosts implements Step {
 
-    private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
+    private static final String SKIPPING = "These nodes are not shut down. The run goes on with the rest.";
 
     /** The two steps at which a person can skip a host. */
     public static final Set<String> PHASE =

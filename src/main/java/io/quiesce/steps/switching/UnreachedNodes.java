@@ -35,7 +35,7 @@ record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
     private static String sentence(Sighting seen) {
         String advice = seen.isOutOfReach()
                 ? "look at it, and retry once it is off or answers; if it is silent then, it counts as off"
-                : "see to it that it can be asked, or skip it once you have seen that it is off";
+                : "make it reachable, or shut it down by hand and skip it";
         return "it could not be asked to go off, and whether it is off is not known (%s): %s"
                 .formatted(seen.silence(), advice);
     }

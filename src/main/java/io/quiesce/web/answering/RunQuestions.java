@@ -88,9 +88,8 @@ public final class RunQuestions {
             String cluster = leases.ofAnyRun(runId).map(Lease::cluster).orElse("");
             QuestionPlan plan = plans.of(task.id()).orElse(null);
             List<FormPart> situation = Stream.of(cluster)
-                    .filter(any -> plan == null)
-                    .map(its -> situations.at(its, task))
-                    .filter(part -> !part.lines().isEmpty())
+                    .filter(its -> plan == null && !its.isEmpty())
+                    .map(its -> situations.at(runId, its, task))
                     .toList();
             questions
                     .of(task.id(), visitor.person(), visitor.groups())

@@ -4,15 +4,18 @@ import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.forms.FormPartKind;
 import io.quiesce.web.history.OpenTask;
+import io.quiesce.web.live.NodeWords;
 import io.quiesce.web.live.StateWords;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Tells whoever answers a question how the cluster is, and what Quiesce has changed so far. Thread-safe. */
@@ -26,26 +29,40 @@ final class Situations {
 
     private final ClusterStatus status;
     private final OpenChanges changes;
+    private final NodeReboots reboots;
+    private final SeenNodes seen;
 
-    Situations(ClusterStatus status, OpenChanges changes) {
+    Situations(ClusterStatus status, OpenChanges changes, NodeReboots reboots, SeenNodes seen) {
         this.status = status;
         this.changes = changes;
+        this.reboots = reboots;
+        this.seen = seen;
     }
 
-    FormPart at(String cluster, OpenTask task) {
-        List<String> lines = new ArrayList<>();
+    FormPart at(String runId, String cluster, OpenTask task) {
         // an older state says nothing about a cluster that the run has worked on since
-        status.latest(cluster)
-                .filter(state -> !state.checkedAt().isBefore(task.since()))
-                .ifPresent(state -> lines.add("%s Checked at %s."
-                        .formatted(StateWords.duringRun(state), TimeFormat.text(state.checkedAt()))));
-        List<String> open = phrases(changes.of(cluster));
-        if (!open.isEmpty()) {
-            lines.add("Changed by Quiesce, and not put back yet: %s."
-                    .formatted(String.join("; ", open.subList(0, Math.min(open.size(), MAX_NAMED)))
-                            + (open.size() > MAX_NAMED ? "; and more" : "")));
-        }
+        String state = status.latest(cluster)
+                .filter(taken -> !taken.checkedAt().isBefore(task.since()))
+                .map(taken ->
+                        "%s Checked at %s.".formatted(StateWords.duringRun(taken), TimeFormat.text(taken.checkedAt())))
+                .orElseGet(() -> NodeWords.presence(seen.all().stream()
+                        .filter(node -> node.target().cluster().equals(cluster))
+                        .toList()));
+        List<String> lines = Stream.of(
+                        state, (NodeWords.reboots(reboots.of(List.of(runId))) + " " + changed(cluster)).strip())
+                .filter(line -> !line.isEmpty())
+                .toList();
         return new FormPart(FormPartKind.situation, "", lines);
+    }
+
+    private String changed(String cluster) {
+        List<String> open = phrases(changes.of(cluster));
+        if (open.isEmpty()) {
+            return "Quiesce has no record of anything that it must put back.";
+        }
+        String named = open.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
+        return "Changed by Quiesce, and not put back yet: %s%s."
+                .formatted(named, open.size() > MAX_NAMED ? "; and more" : "");
     }
 
     /** Changes that differ only in their nodes, or in the names of their things, share a phrase. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param others further runbooks that make sense
  * @param cautions what a person must know before the next step
  * @param openChanges what runs have changed and not put back, the newest first
+ * @param reboots whether the nodes of a run that is not done have rebooted; may be empty
  */
 public record ClusterView(
         @Nullable ShownState state,
@@ -27,7 +28,8 @@ public record ClusterView(
         @Nullable StartButton button,
         List<StartButton> others,
         List<Caution> cautions,
-        List<ShownChange> openChanges) {
+        List<ShownChange> openChanges,
+        String reboots) {
 
     static final ClusterView NONE = of(List.of());
 
@@ -35,6 +37,24 @@ public record ClusterView(
         others = List.copyOf(others);
         cautions = List.copyOf(cautions);
         openChanges = List.copyOf(openChanges);
+    }
+
+    ClusterView(
+            @Nullable ShownState state,
+            boolean leads,
+            @Nullable String afterRun,
+            boolean checking,
+            @Nullable String heldBy,
+            @Nullable StartButton button,
+            List<StartButton> others,
+            List<Caution> cautions,
+            List<ShownChange> openChanges) {
+        this(state, leads, afterRun, checking, heldBy, button, others, cautions, openChanges, "");
+    }
+
+    ClusterView withReboots(String sentence) {
+        return new ClusterView(
+                state, leads, afterRun, checking, heldBy, button, others, cautions, openChanges, sentence);
     }
 
     /** For an active run, whose cluster has no checked state. */

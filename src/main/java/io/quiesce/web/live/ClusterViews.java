@@ -6,11 +6,13 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.web.control.RemainingNodes;
 import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnds;
+import io.quiesce.web.history.Tone;
 import io.quiesce.web.search.LastRuns;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +33,7 @@ final class ClusterViews {
     private final RepeatedRun again;
     private final RemainingNodes remaining;
     private final ShownChanges changes;
+    private final NodeReboots reboots;
 
     ClusterViews(
             Inventory inventory,
@@ -41,7 +44,9 @@ final class ClusterViews {
             LastRuns lastRuns,
             RepeatedRun again,
             RemainingNodes remaining,
-            ShownChanges changes) {
+            ShownChanges changes,
+            NodeReboots reboots) {
+        this.reboots = reboots;
         this.inventory = inventory;
         this.status = status;
         this.cautions = cautions;
@@ -105,7 +110,9 @@ final class ClusterViews {
         Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);
         return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
-                .view(cautionsOf(run, isLast), changes.of(run, isLast, ends));
+                .view(cautionsOf(run, isLast), changes.of(run, isLast, ends))
+                .withReboots(
+                        run.tone(ends.of(run)) == Tone.good ? "" : NodeWords.reboots(reboots.of(List.of(run.id()))));
     }
 
     /** The last run of a cluster also repeats the open warnings of earlier runs. */

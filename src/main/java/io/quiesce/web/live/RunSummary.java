@@ -2,6 +2,7 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.web.control.StartButton;
@@ -180,13 +181,12 @@ public record RunSummary(
 
     private static String debtAdvice(List<Debt> owed) {
         String things = owed.stream()
-                .flatMap(debt -> debt.things().stream())
-                .distinct()
-                .limit(MAX_NAMED)
+                .filter(debt -> !debt.things().isEmpty())
+                .map(debt -> "%s (%s)".formatted(debt.phrase(), Naming.firstFew(debt.things(), MAX_NAMED)))
                 .collect(Collectors.joining("; "));
         return things.isEmpty()
                 ? "Read the notes below for what is left to do."
-                : "Still to do by hand: %s.".formatted(things);
+                : "See to what is left: %s.".formatted(things);
     }
 
     /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */

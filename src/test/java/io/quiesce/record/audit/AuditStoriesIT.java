@@ -110,7 +110,7 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         assertThat(events(AuditKind.RUN_ENDED).get(0).detail("good")).isEqualTo("false");
         assertThat(events(AuditKind.HOST_CHANGED))
                 .extracting(AuditEntry::text)
-                .containsOnly("Halt the application ledger", "Shut down the host");
+                .containsOnly("Stop the application ledger", "Shut down the host");
         assertThat(events(AuditKind.HOST_CHANGED)).extracting(AuditEntry::node).contains("db-1", "db-2");
         assertThat(events().subList(1, events().size()))
                 .extracting(AuditEntry::runId, AuditEntry::cluster)

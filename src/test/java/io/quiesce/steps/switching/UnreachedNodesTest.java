@@ -51,7 +51,7 @@ class UnreachedNodesTest {
         UnreachedNodes unheard = UnreachedNodes.of(noWay, Set.of("n1", "n2"));
 
         assertThat(unheard.reasons()).containsOnlyKeys(node(1));
-        assertThat(unheard.reasons().get(node(1))).contains("see to it that it can be asked", "skip it");
+        assertThat(unheard.reasons().get(node(1))).contains("make it reachable", "skip it");
     }
 
     @Test
@@ -63,6 +63,6 @@ class UnreachedNodesTest {
         UnreachedNodes unheard = UnreachedNodes.of(silent, Set.of("n1", "n2"));
 
         assertThat(unheard.reasons()).containsOnlyKeys(node(1));
-        assertThat(unheard.reasons().get(node(1))).contains("see to it that it can be asked");
+        assertThat(unheard.reasons().get(node(1))).contains("make it reachable");
     }
 }

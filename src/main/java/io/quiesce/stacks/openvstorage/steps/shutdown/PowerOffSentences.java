@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 /** Words the debts that {@link PowerOffPreconditions} finds. */
 final class PowerOffSentences {
 
-    static final String THESE_STAY_ON = "These nodes stay on; the run goes on with the rest.";
+    static final String THESE_STAY_ON =
+            "These nodes are not shut down. The run powers off the rest, so whatever still runs on them loses its storage.";
     static final String ALL_STAY_ON = "The nodes stay on.";
 
     private static final int MAX_NAMED = 5;

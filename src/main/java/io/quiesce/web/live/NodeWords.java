@@ -1,0 +1,58 @@
+package io.quiesce.web.live;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.record.transcript.SeenNodes;
+import io.quiesce.run.lease.NodeReboot;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says what a run knows about nodes, without asking them again. Pure. */
+public final class NodeWords {
+
+    private static final int MAX_NAMED = 6;
+
+    private NodeWords() {}
+
+    /** Such as {@code db-1 has rebooted.} Empty for a run that reboots nothing. */
+    public static String reboots(List<NodeReboot> reboots) {
+        return reboots.stream()
+                .collect(Collectors.groupingBy(
+                        NodeReboot::state, TreeMap::new, Collectors.mapping(NodeReboot::node, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(same -> switch (same.getKey()) {
+                    case PLANNED -> sentence(same.getValue(), "has", "have", "not been rebooted");
+                    case REQUESTED -> sentence(same.getValue(), "was", "were", "told to reboot, and may still do so");
+                    case ACCEPTED -> sentence(same.getValue(), "has", "have", "accepted the reboot command");
+                    case REBOOTED -> sentence(same.getValue(), "has", "have", "rebooted");
+                    case NOT_NEEDED -> sentence(same.getValue(), "needs", "need", "no reboot");
+                })
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Such as {@code db-1 is off. db-2 was on when last asked.} */
+    public static String presence(List<SeenNodes.LastSighting> nodes) {
+        Function<NodePresence, List<String>> those = presence -> nodes.stream()
+                .filter(node -> node.presence() == presence)
+                .map(node -> node.target().node())
+                .toList();
+        List<String> on = those.apply(NodePresence.UP);
+        return Stream.of(
+                        sentence(those.apply(NodePresence.DOWN), "is", "are", "off"),
+                        sentence(those.apply(NodePresence.UNKNOWN), "does", "do", "not answer"),
+                        sentence(on, "was", "were", "on when last asked"))
+                .filter(sentence -> !sentence.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String sentence(List<String> nodes, String ofOne, String ofMany, String rest) {
+        return nodes.isEmpty()
+                ? ""
+                : "%s %s %s."
+                        .formatted(Naming.firstFew(nodes, MAX_NAMED), Naming.verb(nodes.size(), ofOne, ofMany), rest);
+    }
+}
