@@ -106,10 +106,10 @@ class RunbookEndsTest {
     }
 
     @Test
-    void aRestartIsAbandonedByARejectedPlanOrAPhase() {
+    void aRestartSaysWhetherItWasRejectedOrAbandoned() {
         try (DryRun run = of("open-vstorage-restart")) {
             restart(run).answer("Task_ApprovePlan", "reject");
-            assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
+            assertThat(run.end()).isEqualTo("End_PlanWasRejected");
 
             run.fail("switchOnNodes");
             restart(run).answer("Task_ApprovePlan", "approve").answer("Task_ResolveFailure", "abandon");

@@ -161,7 +161,7 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
         assertThat(page("/"))
                 .contains("/start/ceph-shutdown?cluster=store")
                 .contains("The cluster web has the stack &#39;linux&#39;")
-                .contains("These stacks have runbooks: ceph, hosts, open-vstorage, vxvm.")
+                .contains("These stacks have runbooks: ceph, hosts, open-vstorage, pacemaker, patroni, vxvm.")
                 .doesNotContain("The cluster store has");
     }
 }

@@ -12,7 +12,7 @@ public final class Vxvm {
     public static final Role MEMBER = new Role("member");
 
     public static final Stack STACK =
-            new Stack("vxvm", "VxVM", List.of(MEMBER), Optional.of(MEMBER), Optional.empty(), Set.of(), Set.of());
+            new Stack("vxvm", "Veritas", List.of(MEMBER), Optional.of(MEMBER), Optional.empty(), Set.of(), Set.of());
 
     private Vxvm() {}
 }

@@ -213,13 +213,13 @@ public record Journey(
                 hosts.fault("os-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
             });
 
-    private static final Journey ABANDONED_RESTART = new Journey(
+    private static final Journey REJECTED_RESTART = new Journey(
             "restart, its plan rejected",
             "open-vstorage-restart",
             SYSTEMD,
             Map.of(),
             Map.of("Task_ApprovePlan", one("reject")),
-            "End_RestartWasAbandoned",
+            "End_PlanWasRejected",
             NOTHING);
 
     private static final Journey ABORTED_RESTART = new Journey(
@@ -386,7 +386,7 @@ public record Journey(
                             STOP_WITH_FORCE,
                             RESTART_WITH_POWER_CUT,
                             RESTART_WITH_FORCED_BOOT,
-                            ABANDONED_RESTART,
+                            REJECTED_RESTART,
                             ABORTED_RESTART)),
             new Route(
                     VCS,

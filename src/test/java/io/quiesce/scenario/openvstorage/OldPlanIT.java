@@ -43,6 +43,6 @@ class OldPlanIT extends ScenarioIT {
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())
                 .contains("\"where\":\"ovs-e9\"", "switch on after the masters");
         run.decide("approver", "Task_ApprovePlan", "reject");
-        assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
+        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
 }

@@ -124,7 +124,7 @@ class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
         restart.findings()
                 .assertBlocks(BmcCode.CONTRADICTED, "ovs-m1", "https://127.0.0.1:" + ANY, withUuids ? "ovs-e1" : "");
         restart.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
-        restart.endsAt("End_RestartWasAbandoned");
+        restart.endsAt("End_PlanWasRejected");
         assertThat(hosts.off()).containsExactly("ovs-e1");
         assertThat(hosts.changes("force-off")).isEmpty();
     }

@@ -199,7 +199,8 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         Desk.Answer refused = ups().post(REPORT, null);
 
         assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.body().at("/0/text").asText()).contains("Check services and vPools", "operator");
+        assertThat(refused.body().at("/0/text").asText())
+                .contains("Open vStorage: check services and vPools", "operator");
         assertThat(alarms("")).hasSize(1);
     }
 

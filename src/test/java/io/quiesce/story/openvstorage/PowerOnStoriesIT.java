@@ -40,7 +40,7 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
     private void verifyBmcs() {
         StoryRun run = start(RESTART);
         run.asks("Task_ApprovePlan").answer("reject");
-        run.endsAt(ABANDONED);
+        run.endsAt("End_PlanWasRejected");
     }
 
     @Test
@@ -53,7 +53,7 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(approval.shows("planView").toString()).contains("switch on and wait");
         approval.answer("reject");
 
-        run.endsAt(ABANDONED);
+        run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();
     }
 
