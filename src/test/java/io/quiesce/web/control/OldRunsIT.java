@@ -217,10 +217,11 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                         .query(String.class)
                         .list())
                 .as(
-                        "a lease holds its run, and takes its locks and boot ids with it; what is known of machines belongs to their nodes")
+                        "a lease holds its run, and takes its locks and boot ids with it; machines and silences belong to their nodes")
                 .containsExactlyInAnyOrderElementsOf(java.util.stream.Stream.concat(
                                 OldRuns.EVIDENCE.stream(),
-                                List.of("lease", "machine_lock", "node_boot", "run_inventory", "machine").stream())
+                                List.of("lease", "machine_lock", "node_boot", "run_inventory", "machine", "silence")
+                                        .stream())
                         .toList());
     }
 
