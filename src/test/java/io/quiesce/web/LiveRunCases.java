@@ -48,7 +48,7 @@ interface LiveRunCases extends TidyUpRuns {
 
         assertThat(live("olga", ofANode).at("/run/node").asText()).isEqualTo("ovs-m1");
         assertThat(get("olga", "/runs/" + ofANode).body())
-                .contains("<title>Tidy up: ovs-lab/ovs-m1 · Quiesce</title>", "<dt>Node</dt><dd>ovs-m1</dd>");
+                .contains("<title>Tidy up, ovs-lab/ovs-m1 · Quiesce</title>", "<dt>Node</dt><dd>ovs-m1</dd>");
         assertThat(get("olga", "/runs").body()).contains(">ovs-lab/ovs-m1</td>");
     }
 
@@ -59,7 +59,7 @@ interface LiveRunCases extends TidyUpRuns {
         assertThat(get("olga", "/runs").body()).contains(">ovs-lab</td>");
         assertThat(live("olga", ofTheCluster).at("/run/node").asText()).isEmpty();
         assertThat(get("olga", "/runs/" + ofTheCluster).body())
-                .contains("<title>Tidy up: ovs-lab · Quiesce</title>")
+                .contains("<title>Tidy up, ovs-lab · Quiesce</title>")
                 .doesNotContain("<dt>Node</dt>");
     }
 

@@ -108,7 +108,7 @@ class AskedInBrowserIT {
         pages.press(Keys.ENTER);
 
         pages.sees(By.id("decisions"), "it hangs");
-        pages.sees(By.id("decisions"), "chose Withdraw as the second person");
+        pages.sees(By.id("decisions"), "nina chose Withdraw");
         pages.unfoldDetails();
         pages.sees(By.id("notes"), "nina withdrew");
         pages.seesNoError();

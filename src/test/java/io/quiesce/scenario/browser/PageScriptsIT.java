@@ -245,7 +245,7 @@ class PageScriptsIT {
             """;
 
     @Test
-    void offersFirstWhatCanBeDoneAndSaysWhyTheRestCannot() {
+    void saysWhyAnAnswerIsNotOffered() {
         String script =
                 """
                 ask({ choices: [
@@ -257,7 +257,7 @@ class PageScriptsIT {
                 """;
 
         assertThat(run(ASK + script))
-                .isEqualTo(List.of("no button", "Something blocks this plan.", "ask-first", "Touch nothing."));
+                .isEqualTo(List.of("no button", "Something blocks this plan.", "ask-other", "Touch nothing."));
     }
 
     /** Defines {@code askAbout}, which shows the approval of a plan with these checks. */

@@ -39,7 +39,10 @@ record ServicesView(String headline, String at, List<ProblemRow> rows, String lo
             parts.add(Naming.counted(services, "service") + Naming.verb(services, " is down", " are down"));
         }
         if (others > 0) {
-            parts.add(Naming.counted(others, services > 0 ? "other problem" : "problem"));
+            parts.add(
+                    services > 0
+                            ? Naming.counted(others, "other problem")
+                            : "the health check has found " + Naming.counted(others, "problem"));
         }
         if (unknown > 0) {
             parts.add(Naming.counted(unknown, "thing") + " could not be checked");

@@ -41,7 +41,7 @@ class ServicesViewTest {
         Problem clock = problem(ProblemSeverity.FAULT, "clock", "off");
 
         assertThat(ServicesView.headline(List.of(service))).isEqualTo("1 service is down");
-        assertThat(ServicesView.headline(List.of(disk))).isEqualTo("1 problem");
+        assertThat(ServicesView.headline(List.of(disk))).isEqualTo("the health check has found 1 problem");
         assertThat(ServicesView.headline(List.of(service, service, disk, clock)))
                 .isEqualTo("2 services are down, 2 other problems");
     }
