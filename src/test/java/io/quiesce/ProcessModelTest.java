@@ -547,11 +547,17 @@ class ProcessModelTest {
                 boolean leadsRight = centreX(source) < centreX(target);
                 boolean drops = centreX(source) == centreX(target) && centreY(source) < centreY(target);
 
-                assertThat(leadsRight || drops || reaches(flow.getTarget(), flow.getSource()))
+                assertThat(leadsRight || drops || wraps(flow, drawn) || reaches(flow.getTarget(), flow.getSource()))
                         .as(flow.getId())
                         .isTrue();
             });
         });
+    }
+
+    /** Whether a long row of pre-flight checks ends here, and the approval begins a new row below. */
+    private static boolean wraps(SequenceFlow flow, Map<FlowNode, Bounds> drawn) {
+        return flow.getTarget().getId().equals("Gateway_PlanAgainJoin")
+                && centreY(drawn.get(flow.getSource())) < centreY(drawn.get(flow.getTarget()));
     }
 
     @Test
@@ -583,9 +589,14 @@ class ProcessModelTest {
 
         assertThat(starts).isNotEmpty().allSatisfy(start -> {
             Map<FlowNode, Bounds> drawn = boundsByNode((BpmnModelInstance) start.getModelInstance());
+            FlowNode first = start.getParentElement().getChildElementsByType(SequenceFlow.class).stream()
+                    .filter(flow -> wraps(flow, drawn))
+                    .map(SequenceFlow::getTarget)
+                    .findFirst()
+                    .orElse(start);
             assertThat(start.getParentElement().getChildElementsByType(EndEvent.class))
                     .as(start.getId())
-                    .anySatisfy(end -> assertThat(centreY(drawn.get(end))).isEqualTo(centreY(drawn.get(start))));
+                    .anySatisfy(end -> assertThat(centreY(drawn.get(end))).isEqualTo(centreY(drawn.get(first))));
         });
     }
 

@@ -61,7 +61,7 @@ public final class Timeline {
         this.jobs = beans.getBean(ManagementService.class);
         this.jdbc = beans.getBean(JdbcClient.class);
         this.clock = beans.getBean(MovableClock.class);
-        this.wordings = new Wordings(beans);
+        this.wordings = new Wordings(beans, this::runWhatIsDue);
     }
 
     /**

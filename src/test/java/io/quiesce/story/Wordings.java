@@ -1,6 +1,9 @@
 package io.quiesce.story;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.automation.status.StateAfterRuns;
+import io.quiesce.automation.status.StatesDuringRuns;
+import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.scenario.Desk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,8 +31,12 @@ final class Wordings {
 
     private final JdbcClient jdbc;
     private final Desk operator;
+    private final ApplicationContext beans;
+    private final Runnable runWhatIsDue;
 
-    Wordings(ApplicationContext beans) {
+    Wordings(ApplicationContext beans, Runnable runWhatIsDue) {
+        this.beans = beans;
+        this.runWhatIsDue = runWhatIsDue;
         this.jdbc = beans.getBean(JdbcClient.class);
         this.operator = new Desk(beans.getEnvironment().getProperty("local.server.port", int.class, 0), "operator");
     }
@@ -38,6 +45,7 @@ final class Wordings {
         if (FILE.isEmpty()) {
             return;
         }
+        takeStates();
         jdbc
                 .sql(
                         "select t.ID_, e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_"
@@ -61,6 +69,14 @@ final class Wordings {
                         write(end(operator.get("/runs/%s/live".formatted(run)).body())));
     }
 
+    /** In production the pages show the cluster's state, which most stories do without. */
+    private void takeStates() {
+        StateAfterRuns.take(true, beans);
+        beans.getBean(StatesDuringRuns.class).requestWhatIsDue();
+        beans.getBean(StatusRuns.class).startWhatIsDue();
+        runWhatIsDue.run();
+    }
+
     private static List<String> question(JsonNode asked) {
         List<String> lines =
                 new ArrayList<>(List.of("## Question: " + asked.path("title").asText()));
@@ -72,12 +88,14 @@ final class Wordings {
             part.path("lines").forEach(line -> lines.add(line.asText()));
             part.path("rows").forEach(row -> lines.add("  " + row));
         }
-        asked.path("choices")
-                .forEach(choice -> lines.add("* [%s] %s"
-                        .formatted(
-                                choice.path("label").asText(),
-                                choice.path(choice.path("whyNot").asText().isEmpty() ? "cost" : "whyNot")
-                                        .asText())));
+        for (JsonNode choice : asked.path("choices")) {
+            String label = choice.path("label").asText();
+            String whyNot = choice.path("whyNot").asText();
+            lines.add(
+                    whyNot.isEmpty()
+                            ? "* [%s] %s".formatted(label, choice.path("cost").asText())
+                            : "(no button) %s: %s".formatted(label, whyNot));
+        }
         return lines;
     }
 
@@ -104,6 +122,11 @@ final class Wordings {
                                 turn.path("name").asText(),
                                 turn.path("state").asText(),
                                 turn.path("problem").asText())));
+        live.at("/cluster/state/problems")
+                .forEach(problem -> lines.add("Still in effect: %s %s"
+                        .formatted(
+                                problem.path("sentence").asText(),
+                                problem.path("advice").asText())));
         live.at("/cluster/cautions")
                 .forEach(caution -> lines.add(caution.path("text").asText()));
         live.at("/cluster/openChanges")

@@ -10,7 +10,7 @@ public enum DebtKind {
     OPEN_CHANGES("change", "is still in effect", "are still in effect"),
     DIFFERENT("thing", "is not as before", "are not as before"),
     MACHINES_OFF("virtual machine", "is off", "are off"),
-    NODES_ON("node", "stays on", "stay on"),
+    NODES_ON("node", "was not powered off", "were not powered off"),
     NODES_OFF("node", "is off", "are off"),
     NODES_SILENT("node", "does not answer", "do not answer"),
     NODES_SKIPPED("node", "was skipped", "were skipped"),

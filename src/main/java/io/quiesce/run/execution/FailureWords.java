@@ -40,6 +40,8 @@ record FailureWords(String headline, String advice) {
             case "step.units-failed", "step.still-needs-reboot", "step.renamed" ->
                 "Quiesce checks the node again. It sends no second reboot.";
             case "step.reboot-not-requested" -> "The reboot command is sent again.";
+            case "step.other-machine" ->
+                "Quiesce checks again which machine answers, and goes on only if it is the right one.";
             case "step.timed-out" -> "What still runs gets the same time again, and is not started a second time.";
             case "step.unexpected-reboot" ->
                 "You accept the reboot. Quiesce checks the state again, and goes on with the plan.";
@@ -66,10 +68,35 @@ record FailureWords(String headline, String advice) {
                 new FailureWords(
                         "the power has failed, so " + who + " is not taken down",
                         "Choose Abandon, so that the shutdown can begin. Choose Retry only when the power is back.");
-            case "step.no-answer", "step.not-sent" ->
+            case "step.not-sent" ->
                 new FailureWords(
-                        "Quiesce gets no usable answer from " + who,
+                        "Quiesce cannot reach " + who + " for " + step,
                         "Check power, network and the SSH login, then choose Retry.");
+            case "step.no-answer" ->
+                new FailureWords(
+                        step + " gets no usable answer from " + who,
+                        "Repair what is named here, then choose Retry."
+                                + " If the connection has failed, check power, network and the SSH login.");
+            case "step.read-only-run",
+                    "step.plan-not-approved",
+                    "step.plan-altered",
+                    "step.plan-for-other-cluster",
+                    "step.not-in-plan" ->
+                new FailureWords(
+                        step + " is not covered by an approved plan",
+                        "The step was refused. Choose Abandon, and start a new run to get a new plan.");
+            case "step.invalid-input", "step.no-node-selected" ->
+                new FailureWords(
+                        step + " does not fit the inventory, or is drawn wrongly",
+                        "A running diagram cannot be changed. Choose Abandon, and pass this message to whoever edits the runbook.");
+            case "vxvm.member-again" ->
+                new FailureWords(
+                        who + " has joined the cluster again",
+                        "Choose Abandon, and put the node back into service. To take it out after all, start a new run.");
+            case "openvstorage.flush-unfinished" ->
+                new FailureWords(
+                        "not all volumes are flushed",
+                        "No node goes down with unflushed volumes unless two people agree. Do what the message says, or choose Abandon.");
             case "step.connection-lost" ->
                 new FailureWords(
                         "the connection to " + who + " broke during " + step,

@@ -100,7 +100,9 @@ final class SeriesSentences {
                         "The run for %s is not done. %s%s".formatted(turn.name(), howItEnded, stillInEffect(open)));
         return failure.onNodes(turn.turn().nodes())
                 .skippedBy("%s stays as it is now, and the series goes on with the next %s."
-                        .formatted(turn.name(), isCluster ? "tier all the same" : "node"));
+                        .formatted(
+                                turn.name(),
+                                isCluster ? "tier all the same" : "node, if the cluster can spare that one too"));
     }
 
     private static String stillInEffect(List<OpenChange> open) {

@@ -26,8 +26,15 @@ public final class NodeWords {
                 .stream()
                 .map(same -> switch (same.getKey()) {
                     case PLANNED -> sentence(same.getValue(), "has", "have", "not been rebooted");
-                    case REQUESTED -> sentence(same.getValue(), "was", "were", "told to reboot, and may still do so");
-                    case ACCEPTED -> sentence(same.getValue(), "has", "have", "accepted the reboot command");
+                    case REQUESTED ->
+                        sentence(
+                                same.getValue(), "was", "were", "sent the reboot command, but no reboot has been seen");
+                    case ACCEPTED ->
+                        sentence(
+                                same.getValue(),
+                                "has",
+                                "have",
+                                "accepted the reboot command. Until a finished boot is seen, it may still go down");
                     case REBOOTED -> sentence(same.getValue(), "has", "have", "rebooted");
                     case NOT_NEEDED -> sentence(same.getValue(), "needs", "need", "no reboot");
                 })

@@ -98,7 +98,7 @@ public record RunSummary(
 
     private String advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
         if (cluster.heldBy() != null) {
-            return "Another run is working on %s.".formatted(run.cluster());
+            return "Look at the run that holds %s now. It may be waiting for an answer.".formatted(run.cluster());
         }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
             return "Follow the warning first.";
@@ -110,7 +110,9 @@ public record RunSummary(
             if (tone == Tone.good) {
                 return "When your work is done:";
             }
-            return cluster.openChanges().isEmpty() ? "" : "Put back what is still in effect:";
+            return cluster.openChanges().isEmpty()
+                    ? "Quiesce has no record of anything that it must put back. If something is off that should run:"
+                    : "Put back what is still in effect:";
         }
         if (!cluster.openChanges().isEmpty()) {
             return STILL_IN_EFFECT;

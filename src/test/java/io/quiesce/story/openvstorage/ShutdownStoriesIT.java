@@ -429,7 +429,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
                 .answer("abandon");
 
         run.endsAt(ABANDONED);
-        assertThat(run.ending()).contains("2 virtual machines", "nodes stay on");
+        assertThat(run.ending()).contains("2 virtual machines", "nodes were not powered off");
         assertThat(hosts.off()).contains("ovs-e1").doesNotContain("ovs-e2", "ovs-m3");
         assertThat(run.notes())
                 .contains("ovs-e2 is up", "ovs-m3 is up")

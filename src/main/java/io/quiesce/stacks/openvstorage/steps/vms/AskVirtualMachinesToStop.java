@@ -32,6 +32,6 @@ final class AskVirtualMachinesToStop implements Step {
                 guests.read(context),
                 VirtualMachines::askToStop,
                 name(),
-                "The virtual machines of these nodes are not asked to stop.");
+                "The virtual machines of these nodes are not asked again, and may still run.");
     }
 }

@@ -23,7 +23,7 @@ public final class VxvmStepSentences {
     public static final String IF_LEAVE_IS_SKIPPED =
             "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
     public static final String IF_QUESTION_IS_SKIPPED =
-            "Only this step is left out. The node does not leave until the cluster can spare it.";
+            "The run goes on to its next step, but asks again there: the node never leaves while the cluster cannot spare it.";
     public static final String BECAME_MASTER =
             "The node has become the master since the plan was made, and the plan names nobody to hand the role to."
                     + " A retry does not change that: abandon and start again, or skip.";

@@ -115,9 +115,9 @@ class OutstandingAtEndTest {
     void nodesThatThePlanSwitchesOffAndThatAreNotDownStayOn() {
         ShutdownRecord begun = ShutdownRecord.EMPTY.withCluster(Map.of("e1", "extra"), Map.of(), List.of());
 
-        assertThat(words(after(begun).all(false, left(0), List.of()))).containsExactly("2 nodes stay on");
+        assertThat(words(after(begun).all(false, left(0), List.of()))).containsExactly("2 nodes were not powered off");
         assertThat(words(after(begun.withStopped("m1", Instant.EPOCH)).all(true, left(0), List.of())))
-                .containsExactly("1 node stays on");
+                .containsExactly("1 node was not powered off");
         assertThat(after(ShutdownRecord.EMPTY).all(false, left(0), List.of())).isEmpty();
     }
 
