@@ -119,7 +119,7 @@ record FailureWords(String headline, String advice) {
             case "step.node-not-down" ->
                 new FailureWords(
                         has + " not been seen to go down",
-                        "Look at the console and the BMC. Choose Retry when the shutdown has finished.");
+                        "Look at the console and the BMC. If it hangs, finish it by hand. Then choose Retry.");
             case "step.node-not-switched-on", "step.bmc-login-refused" ->
                 new FailureWords(
                         "Quiesce cannot control the power of " + who,

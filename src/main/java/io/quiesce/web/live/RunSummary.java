@@ -107,12 +107,7 @@ public record RunSummary(
             return todo;
         }
         if (cluster.button() != null) {
-            if (tone == Tone.good) {
-                return "When your work is done:";
-            }
-            return cluster.openChanges().isEmpty()
-                    ? "Quiesce has no record of anything that it must put back. If something is off that should run:"
-                    : "Put back what is still in effect:";
+            return tone == Tone.good ? "When your work is done:" : leadToRepair(cluster, state);
         }
         if (!cluster.openChanges().isEmpty()) {
             return STILL_IN_EFFECT;
@@ -124,6 +119,17 @@ public record RunSummary(
             return state.problems().isEmpty() ? "Nothing." : STILL_IN_EFFECT;
         }
         return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
+    }
+
+    /** The words before the button of a run that is not done. */
+    private static String leadToRepair(ClusterView cluster, @Nullable ShownState state) {
+        if (!cluster.openChanges().isEmpty()) {
+            return "Put back what is still in effect:";
+        }
+        if (state == null) {
+            return "Quiesce has no record of anything that it must put back. If something is off that should run:";
+        }
+        return state.problems().isEmpty() ? "Nothing has to be put back." : "See to what is still in effect:";
     }
 
     /** Puts the answer of a plan first, for a run that waits for its approval or that was plan-only. */
