@@ -111,11 +111,22 @@ final class Wordings {
                                 live.at("/run/ending").asText()),
                 "What to do now: " + live.at("/answer/todo").asText()));
         lines.add(live.at("/cluster/reboots").asText());
-        live.path("nodes")
-                .forEach(node -> lines.add("Node %s: %s"
-                        .formatted(
-                                node.path("name").asText(),
-                                PRESENCE.get(node.path("presence").asText()))));
+        for (JsonNode node : live.path("nodes")) {
+            String name = node.path("name").asText();
+            String presence =
+                    node.hasNonNull("at") ? PRESENCE.get(node.path("presence").asText()) : "not seen yet";
+            lines.add("Node %s: %s %s"
+                    .formatted(
+                            name,
+                            presence,
+                            String.join(
+                                    "; ",
+                                    live.at("/cluster/state/nodes").path(name).findValuesAsText("text"))));
+        }
+        if (live.at("/answer/todo").asText().contains("notes below")) {
+            live.path("notes")
+                    .forEach(note -> lines.add("Note: " + note.path("text").asText()));
+        }
         live.at("/series/turns")
                 .forEach(turn -> lines.add("Turn %s: %s %s"
                         .formatted(

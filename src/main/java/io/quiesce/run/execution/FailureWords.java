@@ -139,7 +139,7 @@ record FailureWords(String headline, String advice) {
             default ->
                 new FailureWords(
                         step + " has failed" + where,
-                        "Fix the cause" + where + ", then choose Retry. Nothing happens until somebody answers.");
+                        "Fix the cause" + where + ", or wait until it has passed. Then choose Retry.");
         };
     }
 }

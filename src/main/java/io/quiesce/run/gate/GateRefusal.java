@@ -30,6 +30,9 @@ public enum GateRefusal implements FailureReason {
 
     /** @param title the name under which people see the failure */
     public StepRefused because(String title, String why) {
-        return new StepRefused(Failure.of(this, title, why).skippedBy("Nothing can be skipped here."));
+        return new StepRefused(
+                Failure.of(this, title, why)
+                        .skippedBy(
+                                "This step sends nothing. Each later step is checked in the same way, and may be refused too."));
     }
 }

@@ -91,7 +91,7 @@ public record RunSummary(
                 shown,
                 shown.label(),
                 sentence,
-                state == null ? sentence : state.headline(),
+                state == null || (state.off() && tone != Tone.good) ? sentence : state.headline(),
                 reason.orElseGet(() -> advice(run, cluster, state)),
                 nextOf(cluster.button()));
     }
@@ -127,7 +127,7 @@ public record RunSummary(
             return "Put back what is still in effect:";
         }
         if (state == null) {
-            return "Quiesce has no record of anything that it must put back. If something is off that should run:";
+            return "Quiesce has no record of anything that it must put back.";
         }
         return state.problems().isEmpty() ? "Nothing has to be put back." : "See to what is still in effect:";
     }

@@ -23,7 +23,7 @@ final class PowerOffSentences {
 
     static final String THESE_STAY_ON =
             "These nodes are not shut down. The run powers off the rest, so whatever still runs on them loses its storage.";
-    static final String ALL_STAY_ON = "The nodes stay on.";
+    static final String ALL_STAY_ON = "These nodes are not powered off, and the run goes on with the rest.";
 
     private static final int MAX_NAMED = 5;
 
@@ -46,7 +46,7 @@ final class PowerOffSentences {
     static Failure writtenSinceFlush() {
         return debt(
                 FLUSH_UNFINISHED,
-                "Volumes were in use after their flush. No node goes off before they are flushed again.");
+                "Volumes were in use after their flush. Retry flushes them again, and no node goes off before that.");
     }
 
     static Failure snapshotsLeft(List<String> volumes) {

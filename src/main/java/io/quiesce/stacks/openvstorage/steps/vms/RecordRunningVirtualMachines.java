@@ -29,8 +29,9 @@ final class RecordRunningVirtualMachines implements Step {
     public Outcome run(StepContext context) {
         RunningGuests machines = guests.read(context);
         if (!machines.notRead().isEmpty()) {
-            return Outcome.disturbed(
-                    machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));
+            return Outcome.disturbed(machines.failure(
+                    name(),
+                    "The virtual machines of these nodes are not stopped now, and the restart may not start them."));
         }
         records.change(context.runId(), record -> record.withMachines(machines.asPlanned()));
         return Outcome.done();
