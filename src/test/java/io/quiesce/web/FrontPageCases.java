@@ -73,7 +73,8 @@ interface FrontPageCases extends TidyUpRuns {
 
         assertThat(front)
                 .contains("href=\"/start/open-vstorage-restart?cluster=ovs-lab\"")
-                .contains("Switches the nodes on and brings all back as it was before the last shutdown.");
+                .contains(
+                        "Switches on the nodes that are off, and starts the virtual machines that Quiesce has stopped.");
         assertThat(front).doesNotContain("/start/sweep");
         assertThat(get("aude", "/").body()).doesNotContain("/start/", "/clusters/check");
     }
