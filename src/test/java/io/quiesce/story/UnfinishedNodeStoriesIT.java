@@ -10,6 +10,7 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
+import io.quiesce.steps.children.SeriesCode;
 import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
@@ -87,6 +88,18 @@ class UnfinishedNodeStoriesIT extends SeriesStory<ScriptedHosts> {
         rest.findings().assertHas(OpenChangeCode.STILL_IN_EFFECT, "ledger is stopped");
         rest.approve().endsAt(DONE);
         assertThat(hosts.changes()).containsExactly("halt ledger", "reboot db-1", "start ledger", "reboot db-2");
+    }
+
+    @Test
+    void aSeriesAndItsContinuationSayThatANodeWhichIsNotDoneHasRebooted() {
+        hosts.fault("db-1", Fault.RENAMED_AT_REBOOT);
+        StoryRun run = start(RUNBOOK).approve();
+        child(run, "db-1").failsAt("Task_RebootHosts").answer("abandon");
+        run.failsAt(RUN_SERIES, "db-1").answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+
+        assertThat(run.page("live").at("/cluster/reboots").asText()).isEqualTo("db-1 has rebooted.");
+        start(RUNBOOK, Map.of("onlyRemaining", true)).findings().assertHas(SeriesCode.REBOOTED_BEFORE, "db-1");
     }
 
     @Test

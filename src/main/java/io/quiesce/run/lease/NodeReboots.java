@@ -67,6 +67,19 @@ public final class NodeReboots {
                         .list();
     }
 
+    /** Returns the reboots that the children of a series have proved on these nodes. */
+    public List<NodeReboot> provedInSeries(String seriesId, Collection<String> nodes) {
+        return jdbc
+                .sql(
+                        "select r.* from node_reboot r join child_run k on k.child_id = r.root_id where k.parent_id = ? order by r.node")
+                .param(seriesId)
+                .query(NodeReboots::read)
+                .list()
+                .stream()
+                .filter(reboot -> reboot.state() == NodeReboot.State.REBOOTED && nodes.contains(reboot.node()))
+                .toList();
+    }
+
     /** Returns the reboot that a piece of work continues, which is a new one if other work has closed the last. */
     public NodeReboot current(String runId, String node, String workId) {
         Optional<NodeReboot> last = jdbc.sql("select * from node_reboot where root_id = ? and node = ?")

@@ -7,6 +7,8 @@ import io.quiesce.inventory.Node;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.series.Listing;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -37,6 +39,7 @@ final class NodeTurns {
     private final CheckResults checks;
     private final List<StackSupport> stacks;
     private final OpenChanges changes;
+    private final NodeReboots reboots;
 
     NodeTurns(
             SeriesStore store,
@@ -44,13 +47,15 @@ final class NodeTurns {
             ReadOnlyStarts starts,
             CheckResults checks,
             List<StackSupport> stacks,
-            OpenChanges changes) {
+            OpenChanges changes,
+            NodeReboots reboots) {
         this.store = store;
         this.children = children;
         this.starts = starts;
         this.checks = checks;
         this.stacks = stacks;
         this.changes = changes;
+        this.reboots = reboots;
     }
 
     Listing list(StepContext context, SeriesOrder order) {
@@ -78,6 +83,12 @@ final class NodeTurns {
                 : List.of();
         notNeeded.forEach(names::remove);
         findings.addAll(notes(cluster, earlier, notNeeded, names));
+        earlier.map(series -> reboots.provedInSeries(series.runId(), names).stream()
+                        .map(NodeReboot::node)
+                        .distinct()
+                        .toList())
+                .filter(again -> !again.isEmpty())
+                .ifPresent(again -> findings.add(Finding.informs(cluster, SeriesCode.REBOOTED_BEFORE, again)));
         return new Listing(
                 order.runbook(),
                 TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),

@@ -17,6 +17,10 @@ public enum SeriesCode implements FindingCode {
             "fact"),
     NO_EARLIER_SERIES("No earlier series of {runbook} has run on this cluster, so none has left a node.", "runbook"),
     CONTINUES("The series {run} left {nodes?no node}.", "run", "nodes"),
+    REBOOTED_BEFORE(
+            "{nodes&} {nodes|has|have} rebooted in that series, but failed afterwards. This series does the whole job again."
+                    + " If that is not needed, reject the plan, and start a series with {nodes|it|them} under Leave out.",
+            "nodes"),
     NOT_NEEDED("{nodes&} {nodes|needs|need} no reboot, and {nodes|stays as it is|stay as they are}.", "nodes"),
     NOTHING_TO_DO("No node is left to take. The series changes nothing."),
     TOO_LATE("No node may start after {time}, and that time has passed.", "time"),

@@ -73,7 +73,13 @@ public final class Drains {
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
     public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        DrainProgress progress = progress(context, keep(context, drain, unit, rows));
+        return sampled(context, drain, unit, rows, 0);
+    }
+
+    /** @param planned how many things the plan has counted; some may be done before the first sample */
+    public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows, long planned) {
+        list(context, drain, rows, DrainRow::key);
+        DrainProgress progress = progress(context, keep(context, drain, unit, rows.size(), planned, rows, ""));
         return outcome(drain, "", progress, byAmount(progress), rows);
     }
 
@@ -86,7 +92,7 @@ public final class Drains {
     public Outcome polled(StepContext context, String unit, long left, List<DrainRow> rows, String sentence) {
         String drain = GivenByCall.phaseOf(context);
         list(context, drain, rows, row -> "");
-        DrainProgress progress = progress(context, keep(context, drain, unit, left, rows, sentence));
+        DrainProgress progress = progress(context, keep(context, drain, unit, left, 0, rows, sentence));
         boolean moving = progress.forecast().isPresent() || hasChanged(progress.recent(), Sample::sentence);
         return outcome(
                 drain,
@@ -151,7 +157,7 @@ public final class Drains {
     /** Stores a sample and returns all samples of the drain, oldest first. */
     public List<Sample> keep(StepContext context, String drain, String unit, List<DrainRow> rows) {
         list(context, drain, rows, DrainRow::key);
-        return keep(context, drain, unit, rows.size(), rows, "");
+        return keep(context, drain, unit, rows.size(), 0, rows, "");
     }
 
     private void list(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
@@ -162,9 +168,15 @@ public final class Drains {
     }
 
     private List<Sample> keep(
-            StepContext context, String drain, String unit, long left, List<DrainRow> rows, String sentence) {
+            StepContext context,
+            String drain,
+            String unit,
+            long left,
+            long planned,
+            List<DrainRow> rows,
+            String sentence) {
         List<Sample> before = transcript.samples(context.runId(), drain);
-        long total = before.stream().mapToLong(Sample::total).max().orElse(0);
+        long total = before.stream().mapToLong(Sample::total).reduce(planned, Math::max);
         Sample sample =
                 new Sample(context.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)), sentence);
         transcript.recordSample(context.runId(), drain, sample);

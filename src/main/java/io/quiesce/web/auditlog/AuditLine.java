@@ -77,8 +77,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
                 // earlier releases have only the codes of accepted warnings
                 .filter(name ->
                         !name.equals("accepted") || entry.detail("warnings").isEmpty())
-                .map(name -> (name.equals("byTokenName") ? "with the token" : name) + ": "
-                        + VisibleText.in(entry.detail(name)))
+                .map(name -> label(name) + VisibleText.in(entry.detail(name)))
                 .collect(Collectors.joining(" · "));
     }
 
@@ -92,5 +91,13 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
 
     private static String quoted(String comment) {
         return comment.isEmpty() ? "" : ": “" + VisibleText.in(comment) + "”";
+    }
+
+    private static String label(String detail) {
+        return switch (detail) {
+            case "byTokenName" -> "with the token: ";
+            case "warnings" -> "";
+            default -> detail + ": ";
+        };
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.web.history.RunFacts;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.variable.value.TypedValue;
@@ -13,7 +14,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RemainingNodes {
 
-    private static final String PURPOSE = "A new series with the same options. You see its plan first.";
+    private static final String PURPOSE =
+            "A new series with the same options, which does the whole job on each node that is not done. You see its plan first.";
     private static final String NOT_AFTER = "notAfter";
 
     private final SeriesStore store;
@@ -40,6 +42,11 @@ public final class RemainingNodes {
                                 repeat.runbook(),
                                 repeat.node(),
                                 "/runs/%s/remaining".formatted(run.id()))));
+    }
+
+    /** Returns the nodes that a series has left. Empty for any other run. */
+    public List<String> nodes(String runId) {
+        return store.of(runId).map(Series::nodesLeft).orElse(List.of());
     }
 
     private boolean isLatest(Series series) {

@@ -26,7 +26,8 @@ import org.springframework.stereotype.Component;
 public final class RepeatedRun {
 
     private static final String NAME = "Repeat this run";
-    private static final String PURPOSE = "With the same values. You see a new plan before anything is done.";
+    private static final String PURPOSE =
+            "Starts “%s” again, with the same values. You see a new plan before anything is done.";
 
     private final JdbcClient jdbc;
     private final HistoryService history;
@@ -54,7 +55,10 @@ public final class RepeatedRun {
                 startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook))
                         && !isOfPowerFailure(run.id());
         String action = "/runs/%s/again".formatted(run.id());
-        return repeatable ? Optional.of(new StartButton(NAME, PURPOSE, runbook, run.node(), action)) : Optional.empty();
+        return repeatable
+                ? Optional.of(
+                        new StartButton(NAME, PURPOSE.formatted(run.runbook().name()), runbook, run.node(), action))
+                : Optional.empty();
     }
 
     private boolean isOfPowerFailure(String runId) {

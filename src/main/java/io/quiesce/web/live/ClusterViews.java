@@ -6,6 +6,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.NodeReboot;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.web.control.RemainingNodes;
 import io.quiesce.web.control.RepeatedRun;
@@ -111,8 +112,13 @@ final class ClusterViews {
         boolean isLast = again.isLast(run);
         return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
                 .view(cautionsOf(run, isLast), changes.of(run, isLast, ends))
-                .withReboots(
-                        run.tone(ends.of(run)) == Tone.good ? "" : NodeWords.reboots(reboots.of(List.of(run.id()))));
+                .withReboots(run.tone(ends.of(run)) == Tone.good ? "" : NodeWords.reboots(rebootsOf(run)));
+    }
+
+    /** For a series, those of the nodes that are not done. */
+    private List<NodeReboot> rebootsOf(RunFacts run) {
+        List<String> left = remaining.nodes(run.id());
+        return left.isEmpty() ? reboots.of(List.of(run.id())) : reboots.provedInSeries(run.id(), left);
     }
 
     /** The last run of a cluster also repeats the open warnings of earlier runs. */

@@ -56,7 +56,8 @@ public final class NodeWords {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String sentence(List<String> nodes, String ofOne, String ofMany, String rest) {
+    private static String sentence(List<String> all, String ofOne, String ofMany, String rest) {
+        List<String> nodes = all.stream().distinct().toList();
         return nodes.isEmpty()
                 ? ""
                 : "%s %s %s."

@@ -2,6 +2,7 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lease.WaitingRun;
@@ -104,7 +105,10 @@ public record RunSummary(
             return "Follow the warning first.";
         }
         if (tone == Tone.remarks) {
-            return todo;
+            return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)
+                            && run.owed().stream().anyMatch(debt -> debt.kind() == DebtKind.UNFLUSHED)
+                    ? adviceAfterWarning(run)
+                    : todo;
         }
         if (cluster.button() != null) {
             return tone == Tone.good ? "When your work is done:" : leadToRepair(cluster, state);
@@ -119,6 +123,15 @@ public record RunSummary(
             return state.problems().isEmpty() ? "Nothing." : STILL_IN_EFFECT;
         }
         return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
+    }
+
+    /** A later check has shown that the run's warning is over, and with it the debt of unflushed data. */
+    private static String adviceAfterWarning(RunFacts run) {
+        List<Debt> rest = run.owed().stream()
+                .filter(debt -> debt.kind() != DebtKind.UNFLUSHED)
+                .toList();
+        return "The warning about unflushed data is over: the hosts were checked since."
+                + (rest.isEmpty() ? "" : " " + debtAdvice(rest));
     }
 
     /** The words before the button of a run that is not done. */

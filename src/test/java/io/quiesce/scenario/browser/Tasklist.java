@@ -92,6 +92,11 @@ final class Tasklist {
         wait.until(page -> page.findElement(By.id("followed-run")).getText().contains(words));
     }
 
+    /** Returns the warning that a run has left at its end. */
+    String warning() {
+        return see(By.className("run-warning")).getText();
+    }
+
     /** Waits until a task opens by itself, and asserts that its headline and its buttons need no scrolling. */
     void opensWithAnswersInSight(String task) {
         see(By.xpath("//h2[normalize-space()='" + task + "']"));

@@ -7,6 +7,7 @@ import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -41,7 +42,7 @@ class TasklistIT extends ScenarioIT {
         // Markdown and HTML in a reason must be shown as typed
         tasklist.fill("Reason", "A new *fan* <b>today</b>");
         tasklist.start();
-        Run run = onlyRun();
+        Run run = onlyRun("ovs-lab/ovs-e1");
 
         try (Wire wire = new Wire(port)) {
             pages.logIn(wire.port(), "auditor", "lab");
@@ -86,12 +87,12 @@ class TasklistIT extends ScenarioIT {
         tasklist.logOut();
     }
 
-    private Run onlyRun() {
+    private Run onlyRun(String businessKey) {
         JsonNode runs = new Desk(port, "admin")
                 .get("/engine-rest/process-instance?rootProcessInstances=true")
                 .body();
         assertThat(runs).hasSize(1);
-        return new Run(port, runs.at("/0/id").asText(), "ovs-lab/ovs-e1");
+        return new Run(port, runs.at("/0/id").asText(), businessKey);
     }
 
     /** A page that is opened late shows only the newest commands at first: "20 of 33". */
@@ -135,6 +136,28 @@ class TasklistIT extends ScenarioIT {
 
         hosts.mend("ovs-e1", FROZEN);
         tasklist.follows("Environment is off");
+    }
+
+    @Test
+    void theWarningThatARunLeavesIsShownInTasklist() {
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
+        tasklist.logIn("operator", "lab");
+        tasklist.openStartForm("vxvm-clean-leave", "vx-lab");
+        tasklist.select("Node", "vx-2");
+        tasklist.fill("Reason", "New HBA");
+        tasklist.start();
+
+        try {
+            onlyRun("vx-lab/vx-2").decide("operator", "Task_ApprovePlan", "approve");
+
+            tasklist.follows("Node has left cleanly");
+            assertThat(tasklist.warning()).contains("close its GAB ports");
+        } finally {
+            // other tests share this lab
+            new LabHosts(port, "vx-lab").reset();
+            jdbc.sql("delete from caution where cluster = 'vx-lab'").update();
+            jdbc.sql("delete from open_change where cluster = 'vx-lab'").update();
+        }
     }
 
     @Test

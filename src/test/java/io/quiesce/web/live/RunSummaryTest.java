@@ -196,6 +196,21 @@ class RunSummaryTest {
     }
 
     @Test
+    void unflushedDataNeedsNoActionOnceItsWarningIsOver() {
+        List<Debt> owed = List.of(new Debt(DebtKind.UNFLUSHED, 1, List.of("db01.raw")));
+        Caution over = new Caution("ovs", "e1", "unflushed", Caution.Kind.WARNING, "Keep its disks.", THEN);
+
+        RunSummary answer = over(RunState.ended, "End_Off", owed)
+                .after(
+                        run(RunState.ended, "End_Off", "It is off", owed),
+                        left(CheckStatus.OK, over),
+                        Optional.empty(),
+                        true);
+
+        assertThat(answer.todo()).contains("is over").doesNotContain("db01.raw");
+    }
+
+    @Test
     void aBlockedPlanNamesWhatCannotBeDoneAndTheNodeThatIsOff() {
         assertThat(PlanAnswer.blockedHeadline(Optional.of("Stop ce-2"), "", "ce-1"))
                 .isEqualTo("Cannot stop ce-2 while ce-1 is off.");

@@ -47,7 +47,11 @@ public final class SampleFlush implements Step {
         List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
-            return drains.sampled(context, DRAIN, "volumes", rows);
+            long planned = answers.plan().pools().stream()
+                    .flatMap(PlannedFlush::volumeKeys)
+                    .distinct()
+                    .count();
+            return drains.sampled(context, DRAIN, "volumes", rows, planned);
         }
         // lets the run page keep showing the progress of the other nodes
         drains.keep(context, DRAIN, "volumes", rows);

@@ -23,6 +23,16 @@ function selectTask(task) {
   window.angular?.element(document.body).injector()?.get('$rootScope').$broadcast('refresh');
 }
 
+// What a person must know after a run stays on the screen until they close it, even if they go on to another run.
+function showWarnings(cautions) {
+  const texts = cautions.filter(({ kind, clearedAt }) => kind === 'WARNING' && !clearedAt).map(({ text }) => text);
+  if (texts.length > 0) {
+    const box = element('div', { class: 'run-warning', role: 'alert' }, ...texts.map(text => element('p', { text })),
+      element('button', { type: 'button', class: 'btn btn-default', text: 'Close', onclick: () => box.remove() }));
+    document.body.append(box);
+  }
+}
+
 class FollowedRun {
 
   constructor(run) {
@@ -37,10 +47,11 @@ class FollowedRun {
 
   async poll() {
     try {
-      const { run, answer } = await this.source.live({ commands: 0 });
+      const { run, answer, cluster } = await this.source.live({ commands: 0 });
       setText(this.text, answer.sentence);
       this.showNext(run.ended ? [] : await fetchJson(this.source.address('questions')));
       if (run.ended) {
+        showWarnings(cluster.cautions);
         return;
       }
     } catch (error) {
