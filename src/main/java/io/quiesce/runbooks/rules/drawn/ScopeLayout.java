@@ -23,6 +23,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /** Works out the {@link Placement} of each node of one scope. Evaluates no condition: every drawn path counts. */
@@ -102,8 +103,12 @@ final class ScopeLayout {
                 && graph.into(edge.from()).stream().allMatch(in -> holdsAnswer(asked.group(1), in.from()));
     }
 
-    /** Whether the node is an approval that leaves its answer in this variable. */
+    /** Whether the node is an approval that leaves its answer in this variable, or a sub-process around one. */
     private static boolean holdsAnswer(String variable, FlowNode node) {
+        // Any other question in the sub-process may have overwritten 'decision'
+        if (node instanceof SubProcess inner && !variable.equals("decision")) {
+            return inner.getChildElementsByType(UserTask.class).stream().anyMatch(task -> holdsAnswer(variable, task));
+        }
         boolean isMapped = Diagram.outputs(node).stream()
                 .anyMatch(output -> variable.equals(output.getCamundaName())
                         && output.getTextContent().strip().equals("${decision}"));
