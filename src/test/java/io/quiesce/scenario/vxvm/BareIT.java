@@ -45,7 +45,7 @@ class BareIT extends VxScenarioIT {
     void aNodeLeavesAndComesBackWithItsMountAndItsApplication() {
         Run leave = start(LEAVE, of("vb-2"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
-                .contains("needs consent", "unmount /data", "halt batch");
+                .contains("needs consent", "unmount /data", "stop batch");
         ShownFindings.of(leave).assertHas(LeaveCode.ONE_SURVIVOR);
         leave.approve();
 
