@@ -108,7 +108,7 @@ class AskedInBrowserIT {
         pages.press(Keys.ENTER);
 
         pages.sees(By.id("decisions"), "it hangs");
-        pages.sees(By.id("decisions"), "nina chose Withdraw");
+        pages.sees(By.id("decisions"), "nina\nchose Withdraw");
         pages.unfoldDetails();
         pages.sees(By.id("notes"), "nina withdrew");
         pages.seesNoError();
