@@ -1,5 +1,6 @@
 package io.quiesce.story;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
 import static io.quiesce.steps.support.StepFailureReason.PATCH_KILLED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,7 +83,7 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
         StoryRun run = timedOut();
         run.failsAt(PATCH).answer("skip");
 
-        StoryRun.Question question = run.failsAt("Task_StartApplications");
+        StoryRun.Question question = run.failsAt("Task_StartApplications").because(NODE_BUSY);
         assertThat(hosts.changes()).containsExactly("halt ledger");
         assertThat(run.openChanges()).contains("db-1 patch");
         hangs.set(false);
@@ -90,6 +91,29 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
 
         run.endsAt("End_StepsWereSkipped");
         assertThat(hosts.changes()).containsExactly("halt ledger", "patch db-1", "start ledger");
+    }
+
+    @Test
+    void aSkippedCommandHoldsUpTheRebootAndIsForgottenOnceItHasEnded() {
+        hosts.on("ledger stop", (node, line) -> {
+            if (hangs.get()) {
+                return new TimedOut(Duration.ofSeconds(1), Output.EMPTY, Output.EMPTY, 1);
+            }
+            hosts.stopWorkload("ledger");
+            return hosts.changed("halt", "ledger");
+        });
+        StoryRun run = start(RUNBOOK, NODE).approve();
+        run.failsAt("Task_HaltApplications").answer("skip");
+        run.failsAt("Task_RebootHosts").because(NODE_BUSY).answer("skip");
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(run.openChanges()).contains("db-1 command");
+
+        StoryRun next = start(RUNBOOK, NODE);
+        next.asks("Task_ApprovePlan");
+        hangs.set(false);
+        next.approve().endsAt("End_HostIsBack");
+
+        assertThat(run.openChanges()).isEmpty();
     }
 
     @Test

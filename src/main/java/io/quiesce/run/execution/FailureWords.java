@@ -31,8 +31,9 @@ record FailureWords(String headline, String advice) {
 
     private static String retry(Failure failure) {
         return switch (Objects.toString(failure.code(), "")) {
-            case "step.cannot-spare", "step.on-battery", "step.node-busy" ->
+            case "step.cannot-spare", "step.on-battery" ->
                 "Quiesce checks again. If nothing is in the way, it goes on to take the node down.";
+            case "step.node-busy" -> "Quiesce checks again. If that has ended, it carries out this step and goes on.";
             case "step.check-failed" -> "The check is repeated, and the run goes on if it passes.";
             case "step.node-not-up", "step.boot-not-finished" ->
                 "Quiesce waits for the node again. It sends no second reboot.";

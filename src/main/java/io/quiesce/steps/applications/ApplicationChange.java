@@ -1,7 +1,6 @@
 package io.quiesce.steps.applications;
 
 import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
-import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
@@ -21,6 +20,7 @@ import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.Failures;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -84,7 +84,7 @@ public record ApplicationChange(
     public Progress send(Target target) {
         CommandResult result = changes.send(context, target, command());
         if (result instanceof NotStarted) {
-            return new Progress(State.UNANSWERED, NOT_SENT, Reading.endingText(result));
+            return new Progress(State.UNANSWERED, Failures.reasonOf(result), Reading.endingText(result));
         }
         return judge(target, Optional.of(new SentChange(result, true, Duration.ZERO)));
     }

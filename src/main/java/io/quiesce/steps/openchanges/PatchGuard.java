@@ -101,11 +101,15 @@ final class PatchGuard implements MachineCheck {
             held.unended(context.runId()).stream()
                     .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
                     .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
-            return phrases.keySet().stream()
-                    .filter(id -> GOING_DOWN.stream().noneMatch(end -> id.endsWith("." + end)))
-                    .filter(id -> !RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))
-                    .findFirst()
-                    .map(id -> new NotStarted(Reason.BUSY, phrases.get(id) + ". Let it finish or end it, and retry"));
+            phrases.keySet().removeIf(id -> GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
+            for (var command : phrases.entrySet()) {
+                if (!RunningJob.runs(target, command.getKey(), context.runner()).equals(new Reading.Read<>(false))) {
+                    return Optional.of(
+                            new NotStarted(Reason.BUSY, command.getValue() + ". Let it finish or end it, and retry"));
+                }
+                changes.close(context, target.node(), OpenChange.COMMAND, command.getKey());
+            }
+            return Optional.empty();
         }
 
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {

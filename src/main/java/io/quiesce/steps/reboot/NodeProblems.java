@@ -1,5 +1,6 @@
 package io.quiesce.steps.reboot;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 final class NodeProblems {
 
     /** These get a few more probes. A command can fail because the node is going down already. */
-    private static final Set<FailureReason> MAY_PASS = Set.of(NO_ANSWER, NOT_SENT, REBOOT_NOT_REQUESTED);
+    private static final Set<FailureReason> MAY_PASS = Set.of(NO_ANSWER, NOT_SENT, NODE_BUSY, REBOOT_NOT_REQUESTED);
 
     private final Map<Target, String> texts = new TreeMap<>();
     private final Map<Target, FailureReason> reasons = new TreeMap<>();

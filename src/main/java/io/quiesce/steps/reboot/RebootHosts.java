@@ -1,6 +1,5 @@
 package io.quiesce.steps.reboot;
 
-import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.OTHER_MACHINE;
 import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
@@ -34,6 +33,7 @@ import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.machines.Reboots;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RebootOption;
 import java.time.Duration;
@@ -245,7 +245,7 @@ final class RebootHosts implements Step {
             each(due.keySet(), target -> changes.send(context, target, command(target)))
                     .forEach((target, result) -> {
                         if (result instanceof NotStarted) {
-                            problems.add(target, NOT_SENT, Reading.endingText(result));
+                            problems.add(target, Failures.reasonOf(result), Reading.endingText(result));
                         } else {
                             answered(target, result);
                         }

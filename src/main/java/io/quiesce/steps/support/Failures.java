@@ -1,6 +1,7 @@
 package io.quiesce.steps.support;
 
 import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
@@ -32,8 +33,8 @@ public final class Failures {
         if (result instanceof CommandResult.Exited) {
             return UNEXPECTED_EXIT_CODE;
         }
-        if (result instanceof CommandResult.NotStarted) {
-            return NOT_SENT;
+        if (result instanceof CommandResult.NotStarted refused) {
+            return refused.reason() == CommandResult.NotStarted.Reason.BUSY ? NODE_BUSY : NOT_SENT;
         }
         return result instanceof CommandResult.TimedOut ? TIMED_OUT : CONNECTION_LOST;
     }

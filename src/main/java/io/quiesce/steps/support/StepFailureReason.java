@@ -42,7 +42,7 @@ public enum StepFailureReason implements FailureReason {
     ANSWERS_DIFFER,
     /** A command reported that nothing is left, but printed an error. */
     ERROR_OUTPUT,
-    /** A package manager still works on a node, or an inhibitor blocks its shutdown. */
+    /** A package manager or an earlier command still works on a node, or an inhibitor blocks its shutdown. */
     NODE_BUSY,
     /** A node could not be asked to shut down, or must not be asked. */
     SHUTDOWN_NOT_REQUESTED,

@@ -36,7 +36,6 @@ record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
         String advice = seen.isOutOfReach()
                 ? "look at it, and retry once it is off or answers; if it is silent then, it counts as off"
                 : "make it reachable, or shut it down by hand and skip it";
-        return "it could not be asked to go off, and whether it is off is not known (%s): %s"
-                .formatted(seen.silence(), advice);
+        return "it could not be asked to go off, and does not count as off (%s): %s".formatted(seen.silence(), advice);
     }
 }

@@ -28,7 +28,10 @@ public final class NodeWords {
                     case PLANNED -> sentence(same.getValue(), "has", "have", "not been rebooted");
                     case REQUESTED ->
                         sentence(
-                                same.getValue(), "was", "were", "sent the reboot command, but no reboot has been seen");
+                                same.getValue(),
+                                "has",
+                                "have",
+                                "not been seen to reboot, but may have received the reboot command");
                     case ACCEPTED ->
                         sentence(
                                 same.getValue(),

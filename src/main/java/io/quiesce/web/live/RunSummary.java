@@ -206,7 +206,7 @@ public record RunSummary(
                 .map(debt -> "%s (%s)".formatted(debt.phrase(), Naming.firstFew(debt.things(), MAX_NAMED)))
                 .collect(Collectors.joining("; "));
         return things.isEmpty()
-                ? "Read the notes below for what is left to do."
+                ? "Read the notes below. They say what did not go as planned."
                 : "See to what is left: %s.".formatted(things);
     }
 

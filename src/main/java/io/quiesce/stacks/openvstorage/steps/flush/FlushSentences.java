@@ -108,6 +108,6 @@ final class FlushSentences {
                         FLUSH_UNFINISHED,
                         step,
                         "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
-                .skippedBy("No volume is left out: the flush goes on.");
+                .skippedBy("This leaves no volume out: the run goes on waiting for the flush.");
     }
 }

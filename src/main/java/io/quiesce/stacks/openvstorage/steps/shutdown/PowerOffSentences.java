@@ -23,7 +23,8 @@ final class PowerOffSentences {
 
     static final String THESE_STAY_ON =
             "These nodes are not shut down. The run powers off the rest, so whatever still runs on them loses its storage.";
-    static final String ALL_STAY_ON = "These nodes are not powered off, and the run goes on with the rest.";
+    static final String ALL_STAY_ON =
+            "The nodes whose turn it is stay on. The run goes on to the next ones, and checks again before they go off.";
 
     private static final int MAX_NAMED = 5;
 
