@@ -4,7 +4,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.StepRefused;
 
-/** Why the gate refuses a command. A person cannot skip such a failure. */
+/** Why the gate refuses a command. No answer of a person lets the command pass: Skip only leaves the step out. */
 public enum GateRefusal implements FailureReason {
     /** The run is plan-only or a status run, so it can send no change. */
     READ_ONLY_RUN,

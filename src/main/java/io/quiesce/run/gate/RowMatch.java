@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Compares a change with a row of the approved plan, by node, line and script digest. The row's permit lists its lines.
- * A line may have gaps for values that are known only later; those values are not approved, but cannot become code.
+ * A line may have gaps for values that are known only later. Those are not approved, but the shell reads them as text,
+ * provided that the gap is outside quotes, which the rules for diagrams demand.
  * A step such as <i>Reboot hosts</i> also has fixed commands of its own, which are compared by node alone.
  *
  * <p>It shares no code with what selects nodes or fills in placeholders, so a fault there ends in a refusal. Pure.
