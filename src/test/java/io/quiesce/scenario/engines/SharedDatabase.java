@@ -52,7 +52,6 @@ public final class SharedDatabase implements AutoCloseable {
 
     /** Makes the hosts and the tables that tests read as new, so that the next test can use the same engines. */
     void reset() {
-        hosts.reset();
         // the server's end of a torn connection stays in its transaction, and holds its locks
         column("select pg_terminate_backend(pid)::text from pg_stat_activity"
                 + " where state like 'idle in transaction%' and state_change < now() - interval '10 seconds'");
@@ -67,6 +66,8 @@ public final class SharedDatabase implements AutoCloseable {
                 "ACT_HI_ACTINST")) {
             jdbc.sql("delete from " + table).update();
         }
+        // The journals go last: a check of the state may still follow the last test's run, and send commands
+        hosts.reset();
     }
 
     Forked engine(String name) {
