@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Check",
-        version = 2,
+        version = 3,
         keywords = {"pre-flight", "monitoring plugin", "Nagios", "health", "status"},
         text = "Runs a read-only check. Before the approval its result is a finding of the plan, and the step never "
                 + "fails. After it, the check is a gate: the phase Check, ask if it fails draws that for you.",

@@ -33,7 +33,41 @@ final class ChangeFields {
                     "Repeat after a patch",
                     "With true, the change is sent again between the patch and the reboot.",
                     "true|false",
-                    "is not true or false"));
+                    "is not true or false"),
+            field(
+                    "repairedBy",
+                    "Repaired by",
+                    "With Leaves: the id of the runbook that is offered as the repair.",
+                    "",
+                    ""),
+            field(
+                    "onlyWhereOpen",
+                    "Only where open",
+                    "With Clears and true, only the nodes with that open change get the command.",
+                    "true|false",
+                    "is not true or false"),
+            field(
+                    "lastByCheck",
+                    "Check that names the last nodes",
+                    "The label of an earlier check. The nodes of its node: lines get the change last.",
+                    "",
+                    ""));
+
+    static final List<StepInput> OF_CHECK = List.of(
+            CLEARS,
+            field(
+                    "resultName",
+                    "Name of the result",
+                    "How plans and states name the result. By default it is the label.",
+                    "",
+                    ""));
+
+    static final StepInput PART_OF = field(
+            "partOf",
+            "Part of",
+            "The id of a phase. If you have edited that phase, it is called instead of the calls that name it here.",
+            "",
+            "");
 
     private ChangeFields() {}
 

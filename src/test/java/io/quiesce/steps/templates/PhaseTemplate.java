@@ -61,7 +61,7 @@ record PhaseTemplate(
     static final List<PhaseTemplate> ALL = List.of(
             new PhaseTemplate(
                     "run-command",
-                    4,
+                    5,
                     "commandOutcome",
                     List.of("ssh", "shell", "script", "read-only", "retry"),
                     Map.of(),
@@ -88,7 +88,7 @@ record PhaseTemplate(
             new PhaseTemplate(SITE, 1, "seriesOutcome", List.of("site", "tier", "series"), Map.of(), List.of()),
             new PhaseTemplate(
                     "run-check",
-                    2,
+                    3,
                     "checkOutcome",
                     List.of("gate", "monitoring plugin", "health"),
                     Map.of(),
@@ -190,7 +190,8 @@ record PhaseTemplate(
     private List<StepInput> effects() {
         return switch (process) {
             case "run-command" -> ChangeFields.OF_COMMAND;
-            case "run-check", "wait-until" -> List.of(ChangeFields.CLEARS);
+            case "run-check" -> ChangeFields.OF_CHECK;
+            case "wait-until" -> List.of(ChangeFields.CLEARS);
             default -> List.of();
         };
     }

@@ -133,10 +133,6 @@ class PublishedTemplatesTest {
         if (!(element instanceof CallActivity)) {
             values.remove(Binding.EXTENSION.of(PhaseTemplate.STAGE.name()));
         }
-        // only shipped diagrams need these, so no template has a field for them
-        Stream.of("resultName", "partOf", "repairedBy", "onlyWhereOpen", "lastByCheck")
-                .map(Binding.EXTENSION::of)
-                .forEach(values::remove);
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {
             String value = values.get(property.path("binding"));

@@ -41,15 +41,19 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
             new StackPhaseTemplate(OPEN_VSTORAGE, "start-virtual-machines", 1, "Start virtual machines"),
             new StackPhaseTemplate(OPEN_VSTORAGE, "stop-virtual-machines", 1, "Stop virtual machines"),
             new StackPhaseTemplate(VERITAS, "close-gab-ports", 1, "Close GAB ports"),
-            new StackPhaseTemplate(VERITAS, "close-volumes", 1, "Close shared volumes"),
-            new StackPhaseTemplate(VERITAS, "halt-applications", 1, "Halt service groups and applications"),
-            new StackPhaseTemplate(VERITAS, "hand-over-master", 1, "Hand over master role"),
+            new StackPhaseTemplate(VERITAS, "close-volumes", 2, "Close shared volumes"),
+            new StackPhaseTemplate(VERITAS, "halt-applications", 2, "Halt service groups and applications"),
+            new StackPhaseTemplate(VERITAS, "hand-over-master", 2, "Hand over master role"),
             new StackPhaseTemplate(VERITAS, "join-cluster", 1, "Join cluster"),
             new StackPhaseTemplate(VERITAS, "leave-cluster", 1, "Leave cluster"),
             new StackPhaseTemplate(VERITAS, "prepare-leave", 1, "Prepare node for the leave"),
             new StackPhaseTemplate(VERITAS, "put-groups-back", 1, "Put groups back"),
-            new StackPhaseTemplate(VERITAS, "wait-until-node-may-leave", 1, "Wait until node may leave"),
+            new StackPhaseTemplate(VERITAS, "wait-until-node-may-leave", 2, "Wait until node may leave"),
             new StackPhaseTemplate(VERITAS, "watch-recovery", 1, "Watch recovery"));
+
+    /** The clean leave calls these in place of prepare-leave. */
+    private static final List<String> PARTS_OF_A_LEAVE =
+            List.of("close-volumes", "halt-applications", "hand-over-master", "wait-until-node-may-leave");
 
     @Override
     public String id() {
@@ -76,11 +80,15 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
                         Binding.TAKEN_BACK,
                         setting.name(),
                         PhaseTemplate.outcomeField(setting.value(), "The variable that gateways read."));
-            } else if (!setting.name().equals(PhaseTemplate.STAGE.name())) {
+            } else if (!List.of(PhaseTemplate.STAGE.name(), ChangeFields.PART_OF.name())
+                    .contains(setting.name())) {
                 draft.fixed(setting.binding(), setting.name(), setting.value());
             }
         }
-        return draft.field(Binding.EXTENSION, PhaseTemplate.STAGE.name(), PhaseTemplate.STAGE)
-                .tree();
+        draft.field(Binding.EXTENSION, PhaseTemplate.STAGE.name(), PhaseTemplate.STAGE);
+        if (PARTS_OF_A_LEAVE.contains(process)) {
+            draft.field(Binding.EXTENSION, ChangeFields.PART_OF.name(), ChangeFields.PART_OF);
+        }
+        return draft.tree();
     }
 }

@@ -36,7 +36,7 @@ record StepTemplate(StepDescription step, Category category) implements Template
                 .filter(input -> !input.variable())
                 .forEach(input -> draft.field(Binding.INPUT, input.name(), input));
         if (step.bean().equals(SharedSteps.RUN_CHECK)) {
-            draft.field(Binding.EXTENSION, ChangeFields.CLEARS.name(), ChangeFields.CLEARS);
+            ChangeFields.OF_CHECK.forEach(field -> draft.field(Binding.EXTENSION, field.name(), field));
         }
         return draft.tree();
     }
