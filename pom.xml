@@ -36,12 +36,17 @@
     <excluded.tags>any()</excluded.tags>
     <!-- more than two cores need, because much of the time is spent waiting for timers and hosts -->
     <it.forks>3</it.forks>
+    <format.skip>false</format.skip>
     <analysis.skip>false</analysis.skip>
     <!-- only the checks that can fail the build; -Danalysis.checks= adds Error Prone's warnings -->
     <analysis.checks>-XepDisableAllWarnings</analysis.checks>
     <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
          That setting shrinks the code cache to 48 MiB, and a full cache switches the compiler off -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm}</argLine>
+    <!-- a heap that need not grow, and no assertions but ours: those of H2 are expensive -->
+    <test.jvm>-XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
+    <enableAssertions>false</enableAssertions>
+    <huge.pages/>
     <!-- Maven leaves the SBOM out when it is offline, and the notices are made from it -->
     <notices.skip>${settings.offline}</notices.skip>
     <java.version>17</java.version>
@@ -471,6 +476,21 @@
               </sources>
             </configuration>
           </execution>
+          <!-- The format check comes before the compiler. Builds that only run, test or package Quiesce do not wait for it. -->
+          <execution>
+            <id>format-only-in-verify</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>spotless.check.skip</name>
+              <value>goals ${session.goals} skip=${format.skip}</value>
+              <regex>^(.* skip=true|(?!.*(verify|install|spotless)).*)$</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
           <!-- spring-boot:run would compile the tests, which it does not use -->
           <execution>
             <id>run-without-tests</id>
@@ -563,7 +583,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>verify</phase>
+            <phase>process-sources</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -668,6 +688,19 @@
   </build>
 
   <profiles>
+    <!-- on other systems, Java refuses this option -->
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <huge.pages>-XX:+UseTransparentHugePages</huge.pages>
+      </properties>
+    </profile>
+
     <!-- the tests that need more than a JVM; -Dpart=browser,ssh runs only these parts -->
     <profile>
       <id>system</id>
@@ -676,7 +709,7 @@
         <included.tags>${part}</included.tags>
         <excluded.tags/>
         <it.forks>2</it.forks>
-        <spotless.check.skip>true</spotless.check.skip>
+        <format.skip>true</format.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
       <build>
@@ -731,10 +764,10 @@
         <excluded.tags/>
         <it.forks>2</it.forks>
         <!-- these JVMs live long enough to profit from the optimising compiler -->
-        <argLine>-XX:+UseSerialGC -Dsimulation.jvms=2 -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+        <argLine>-Dsimulation.jvms=2 ${test.jvm}</argLine>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
         <notices.skip>true</notices.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <format.skip>true</format.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
       <build>
@@ -928,8 +961,6 @@
               <includes>
                 <include>**/*Bench.java</include>
               </includes>
-              <!-- as in production -->
-              <enableAssertions>false</enableAssertions>
               <!-- one at a time: they measure -->
               <forkCount>1</forkCount>
             </configuration>

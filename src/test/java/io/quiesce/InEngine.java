@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Import;
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:in-engine;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:in-engine;DB_CLOSE_DELAY=-1",
             "spring.datasource.hikari.maximum-pool-size=4",
             "quiesce.inventory=src/test/resources/engine/inventory.yml",
             "quiesce.work.heartbeat=300ms",

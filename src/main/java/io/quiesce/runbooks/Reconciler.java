@@ -1,18 +1,16 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
-import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -30,13 +28,16 @@ final class Reconciler {
     private final RunEnd runEnd;
     private final RuntimeService runtime;
     private final ReadOnlyEnds readOnly;
+    private final JdbcClient jdbc;
 
-    Reconciler(Leases leases, Work work, RunEnd runEnd, RuntimeService runtime, ReadOnlyEnds readOnly) {
+    Reconciler(
+            Leases leases, Work work, RunEnd runEnd, RuntimeService runtime, ReadOnlyEnds readOnly, JdbcClient jdbc) {
         this.leases = leases;
         this.work = work;
         this.runEnd = runEnd;
         this.runtime = runtime;
         this.readOnly = readOnly;
+        this.jdbc = jdbc;
     }
 
     @Scheduled(fixedDelayString = "${quiesce.reconcile-every:PT5S}")
@@ -55,29 +56,34 @@ final class Reconciler {
 
     /** The engine can be told to skip the phases when it deletes a run. Such phases keep the id of that run. */
     private void endPhasesWithoutRun() {
-        List<ProcessInstance> all = runtime.createProcessInstanceQuery().list();
-        Set<String> activeIds = all.stream().map(ProcessInstance::getId).collect(Collectors.toSet());
-        for (ProcessInstance phase : all) {
-            if (!activeIds.contains(phase.getRootProcessInstanceId())) {
-                end(phase);
-            }
-        }
+        jdbc.sql("select id from %s i where not exists (select 1 from %s r where r.run = i.run)"
+                        .formatted(EngineViews.INSTANCES, EngineViews.ACTIVE_RUNS))
+                .query(String.class)
+                .list()
+                .forEach(this::end);
     }
 
-    private void end(ProcessInstance phase) {
+    private boolean isActive(String runId) {
+        return jdbc.sql("select count(*) from " + EngineViews.INSTANCES + " i where id = ?")
+                        .param(runId)
+                        .query(Long.class)
+                        .single()
+                > 0;
+    }
+
+    private void end(String phaseId) {
         try {
             runtime.deleteProcessInstanceIfExists(
-                    phase.getId(), "The run that it belonged to was deleted.", true, false, true, false);
+                    phaseId, "The run that it belonged to was deleted.", true, false, true, false);
         } catch (OptimisticLockingException moves) {
-            log.debug("the phase {} moves on just now; the next look deletes it", phase.getId());
+            log.debug("the phase {} moves on just now; the next look deletes it", phaseId);
         }
     }
 
     private void checkLeases() {
         for (Lease lease : leases.ofAllRuns()) {
-            var run = runtime.createProcessInstanceQuery().processInstanceId(lease.runId());
             // a run that reached its end since the list was read gave its lease back in the same transaction
-            if (run.count() == 0
+            if (!isActive(lease.runId())
                     && !leases.isEffectUnknown(lease.runId())
                     && leases.ofRunIfAny(lease.runId()).isPresent()
                     && !work.isOpenBeside(lease.runId(), RunEnd.CLEAN_UP)) {

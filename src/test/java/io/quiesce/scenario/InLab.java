@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
         webEnvironment = WebEnvironment.RANDOM_PORT,
         useMainMethod = UseMainMethod.ALWAYS,
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:in-lab;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:in-lab;DB_CLOSE_DELAY=-1",
             "quiesce.lab-directory=${labDirectory:target/lab-it}",
             "quiesce.lab-pace=0.05",
             "quiesce.drain.stuck-after=4s",

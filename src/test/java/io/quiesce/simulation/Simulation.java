@@ -21,7 +21,7 @@ import org.springframework.test.context.DynamicPropertySource;
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:simulation;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:simulation",
             "server.address=127.0.0.1",
             "quiesce.lab=true",
             "logging.level.io.quiesce=error",

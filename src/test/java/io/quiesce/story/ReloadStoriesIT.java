@@ -47,7 +47,7 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
     static void inventory(DynamicPropertyRegistry properties) {
         Path file = write(folder.resolve("inventory.yml"), text(HOSTS));
         properties.add("quiesce.inventory", file::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reload;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000");
+        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reload;DB_CLOSE_DELAY=-1");
     }
 
     @BeforeEach

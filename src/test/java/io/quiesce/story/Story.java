@@ -33,7 +33,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1",
             "server.address=127.0.0.1",
             "quiesce.inventory=src/test/resources/story/inventory.yml",
             // for the lab's logins

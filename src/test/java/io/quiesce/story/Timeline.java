@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.record.transcript.ManualWords;
 import io.quiesce.run.execution.ManualWork;
 import io.quiesce.scenario.MovableClock;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -19,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
-import org.camunda.bpm.engine.runtime.Job;
+import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -135,16 +136,17 @@ public final class Timeline {
         return wasInFlight || !states.isEmpty() || steps.isInFlight();
     }
 
-    private boolean runNextJob() {
-        Optional<Job> next =
-                jobs.createJobQuery().executable().list().stream().min(Comparator.comparing(Timeline::due));
-        next.ifPresent(job -> jobs.executeJob(job.getId()));
-        return next.isPresent();
-    }
-
     /** A job without a due date continues a token, which comes before any timer. */
-    private static Instant due(Job job) {
-        return job.getDuedate() == null ? Instant.EPOCH : job.getDuedate().toInstant();
+    private boolean runNextJob() {
+        Optional<String> next = jdbc.sql(
+                        """
+                        select ID_ from ACT_RU_JOB where RETRIES_ > 0 and (DUEDATE_ is null or DUEDATE_ <= ?)
+                        order by DUEDATE_ nulls first, ID_ limit 1""")
+                .param(new Timestamp(ClockUtil.getCurrentTime().getTime()))
+                .query(String.class)
+                .optional();
+        next.ifPresent(jobs::executeJob);
+        return next.isPresent();
     }
 
     private List<Wait> waits() {
@@ -154,8 +156,9 @@ public final class Timeline {
                 .list());
         jobs.createJobQuery().timers().list().stream()
                 .filter(timer -> timer.getProcessInstanceId() != null)
-                .forEach(timer ->
-                        waits.add(new Wait(timer.getProcessInstanceId() + timer.getJobDefinitionId(), due(timer))));
+                .forEach(timer -> waits.add(new Wait(
+                        timer.getProcessInstanceId() + timer.getJobDefinitionId(),
+                        timer.getDuedate().toInstant())));
         return waits;
     }
 }

@@ -31,6 +31,9 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     /** Matches an H2 URL whose path has no scheme other than {@code file:}. A single letter is a Windows drive. */
     private static final Pattern ORDINARY_FILE = Pattern.compile("^(?i:jdbc:h2:(file:)?)(?![a-zA-Z]{2,}:)");
 
+    /** A run uses nearly 500 distinct statements. By default H2 keeps eight for each connection, and parses the rest anew. */
+    private static final int CACHED_STATEMENTS = 512;
+
     private static final Map<String, String> POSTGRESQL =
             Map.of("ApplicationName", "quiesce", "connectTimeout", "5", "tcpKeepAlive", "true");
 
@@ -76,11 +79,18 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         if (lowerCase.startsWith("jdbc:postgresql:")) {
             return postgresUrl(url, MAX_STATEMENT);
         }
-        if (!lowerCase.startsWith("jdbc:h2:") || lowerCase.startsWith("jdbc:h2:mem:")) {
+        if (!lowerCase.startsWith("jdbc:h2:")) {
             return url;
         }
-        String uninterrupted = ORDINARY_FILE.matcher(url).replaceFirst("jdbc:h2:async:");
-        return lowerCase.contains(";write_delay=") ? uninterrupted : uninterrupted + ";WRITE_DELAY=0";
+        String durable = lowerCase.startsWith("jdbc:h2:mem:")
+                ? url
+                : withDefault(ORDINARY_FILE.matcher(url).replaceFirst("jdbc:h2:async:"), "WRITE_DELAY", 0);
+        return withDefault(durable, "QUERY_CACHE_SIZE", CACHED_STATEMENTS);
+    }
+
+    private static String withDefault(String h2Url, String setting, int value) {
+        String prefix = ";" + setting + "=";
+        return h2Url.toUpperCase(Locale.ROOT).contains(prefix) ? h2Url : h2Url + prefix + value;
     }
 
     private static String postgresUrl(String url, Duration socketTimeout) {

@@ -3,11 +3,24 @@ package io.quiesce.core.database;
 /**
  * Subqueries over the engine's tables, for joins with our own. Other classes use these and name no such table,
  * so a change of Camunda's schema is met here. The engine's query API cannot join, and hides what the caller may not see.
+ * It also builds its SQL anew for each call, which costs more than the lookup of one id.
  */
 public final class EngineViews {
 
     /** The runs that the engine still has. */
     public static final String ACTIVE_RUNS = "(select ID_ as run from ACT_RU_EXECUTION where ID_ = ROOT_PROC_INST_ID_)";
+
+    /** The active process instances: runs, and their phases. */
+    public static final String INSTANCES =
+            """
+            (select E.ID_ as id, E.ROOT_PROC_INST_ID_ as run, E.PROC_DEF_ID_ as definition_id
+            from ACT_RU_EXECUTION E where E.ID_ = E.PROC_INST_ID_)""";
+
+    /** The active phases, each with the process instance that has called it. */
+    public static final String CALLS =
+            """
+            (select C.PROC_INST_ID_ as caller, P.ID_ as phase
+            from ACT_RU_EXECUTION C join ACT_RU_EXECUTION P on P.SUPER_EXEC_ = C.ID_)""";
 
     /** The versions of all processes. The engine's own query parses the diagram of each result. */
     public static final String DEFINITIONS =

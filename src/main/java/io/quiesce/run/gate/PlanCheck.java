@@ -2,6 +2,7 @@ package io.quiesce.run.gate;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.facts.Surveyed;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.Leases;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import org.camunda.bpm.engine.RuntimeService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
@@ -47,6 +49,7 @@ public final class PlanCheck implements ApprovedPlans {
     private final ObjectProvider<RuntimeService> runtime;
     private final EarlierComparison earlier;
     private final Transcript transcript;
+    private final JdbcClient jdbc;
 
     public PlanCheck(
             Leases leases,
@@ -54,13 +57,15 @@ public final class PlanCheck implements ApprovedPlans {
             PlanTypes types,
             ObjectProvider<RuntimeService> runtime,
             EarlierComparison earlier,
-            Transcript transcript) {
+            Transcript transcript,
+            JdbcClient jdbc) {
         this.leases = leases;
         this.plans = plans;
         this.types = types;
         this.runtime = runtime;
         this.earlier = earlier;
         this.transcript = transcript;
+        this.jdbc = jdbc;
     }
 
     /** Checks the single commands of a step that the plan has. */
@@ -197,10 +202,14 @@ public final class PlanCheck implements ApprovedPlans {
 
     /** If a phase holds the survey and the approval, only that phase has the variable. */
     private Optional<Object> fingerprintShownIn(String instanceId) {
-        RuntimeService engine = runtime.getObject();
-        return Optional.ofNullable(engine.getVariable(instanceId, "planHash"))
-                .or(() -> engine.createProcessInstanceQuery().superProcessInstanceId(instanceId).list().stream()
-                        .flatMap(phase -> fingerprintShownIn(phase.getId()).stream())
+        return Optional.ofNullable(runtime.getObject().getVariable(instanceId, "planHash"))
+                .or(() -> jdbc
+                        .sql("select phase from " + EngineViews.CALLS + " c where caller = ?")
+                        .param(instanceId)
+                        .query(String.class)
+                        .list()
+                        .stream()
+                        .flatMap(phase -> fingerprintShownIn(phase).stream())
                         .findFirst());
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -13,24 +14,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Reads what the diagrams of a run do on hosts. A deployment never changes, so its files are read once. Thread-safe. */
 @Component
 public final class DeployedDiagram {
 
-    private final ObjectProvider<RuntimeService> runtime;
+    private final JdbcClient jdbc;
     private final ObjectProvider<RepositoryService> repository;
     private final StepCatalogue steps;
     private final Map<String, Drawn> read = new ConcurrentHashMap<>();
 
-    DeployedDiagram(
-            ObjectProvider<RuntimeService> runtime, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
-        this.runtime = runtime;
+    DeployedDiagram(JdbcClient jdbc, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
+        this.jdbc = jdbc;
         this.repository = repository;
         this.steps = steps;
     }
@@ -68,8 +67,10 @@ public final class DeployedDiagram {
 
     /** Returns the id of a run's process definition; empty if the run is not active. */
     Optional<String> definitionOf(String runId) {
-        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(runId);
-        return Optional.ofNullable(query.singleResult()).map(ProcessInstance::getProcessDefinitionId);
+        return jdbc.sql("select definition_id from " + EngineViews.INSTANCES + " i where id = ?")
+                .param(runId)
+                .query(String.class)
+                .optional();
     }
 
     /** Returns the files that were deployed with a process definition, by their names. */

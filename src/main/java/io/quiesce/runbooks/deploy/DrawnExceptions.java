@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.checks.ReviewedException;
 import io.quiesce.runbooks.rules.model.Submission;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
 /** Tells the approver of a plan which rules the run's diagrams break on purpose. */
@@ -14,6 +14,7 @@ import org.springframework.stereotype.Component;
 final class DrawnExceptions implements DiagramFindings {
 
     private final DeployedDiagram deployed;
+    private final Map<String, List<Finding>> byDefinition = new ConcurrentHashMap<>();
 
     DrawnExceptions(DeployedDiagram deployed) {
         this.deployed = deployed;
@@ -22,9 +23,13 @@ final class DrawnExceptions implements DiagramFindings {
     /** Returns one finding for each exception to a rule, with the reason that the editor gave. */
     @Override
     public List<Finding> of(String runId) {
-        Map<String, FileText> files =
-                deployed.definitionOf(runId).map(deployed::filesOf).orElse(Map.of());
-        return ReviewedException.in(new Submission(files, Optional.empty())).stream()
+        return deployed.definitionOf(runId)
+                .map(id -> byDefinition.computeIfAbsent(id, this::read))
+                .orElse(List.of());
+    }
+
+    private List<Finding> read(String definitionId) {
+        return ReviewedException.in(new Submission(deployed.filesOf(definitionId), Optional.empty())).stream()
                 .map(exception -> Finding.needsConsent(
                         exception.name(),
                         DiagramCode.RULE_EXCEPTION,

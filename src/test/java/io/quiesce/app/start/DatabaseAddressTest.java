@@ -18,16 +18,21 @@ class DatabaseAddressTest {
     @Test
     void anH2FileIsOpenedWithoutWriteDelay() {
         assertThat(reliableUrl("jdbc:h2:file:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE"))
-                .isEqualTo("jdbc:h2:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0");
-        assertThat(reliableUrl("jdbc:h2:~/quiesce")).isEqualTo("jdbc:h2:async:~/quiesce;WRITE_DELAY=0");
-        assertThat(reliableUrl("jdbc:h2:C:/quiesce")).isEqualTo("jdbc:h2:async:C:/quiesce;WRITE_DELAY=0");
+                .isEqualTo("jdbc:h2:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+        assertThat(reliableUrl("jdbc:h2:~/quiesce"))
+                .isEqualTo("jdbc:h2:async:~/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+        assertThat(reliableUrl("jdbc:h2:C:/quiesce"))
+                .isEqualTo("jdbc:h2:async:C:/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
     }
 
     @Test
     void anotherWayToTheFileOrToAServerIsLeftAlone() {
-        assertThat(reliableUrl("jdbc:h2:async:./quiesce")).isEqualTo("jdbc:h2:async:./quiesce;WRITE_DELAY=0");
-        assertThat(reliableUrl("jdbc:h2:file:nio:./quiesce")).isEqualTo("jdbc:h2:file:nio:./quiesce;WRITE_DELAY=0");
-        assertThat(reliableUrl("jdbc:h2:tcp://db/quiesce")).isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0");
+        assertThat(reliableUrl("jdbc:h2:async:./quiesce"))
+                .isEqualTo("jdbc:h2:async:./quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+        assertThat(reliableUrl("jdbc:h2:file:nio:./quiesce"))
+                .isEqualTo("jdbc:h2:file:nio:./quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+        assertThat(reliableUrl("jdbc:h2:tcp://db/quiesce"))
+                .isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
     }
 
     @Test
@@ -69,8 +74,8 @@ class DatabaseAddressTest {
 
     @Test
     void settingsGivenInTheUrlAreKept() {
-        assertThat(reliableUrl("jdbc:h2:~/quiesce;write_delay=100"))
-                .isEqualTo("jdbc:h2:async:~/quiesce;write_delay=100");
+        assertThat(reliableUrl("jdbc:h2:~/quiesce;write_delay=100;query_cache_size=8"))
+                .isEqualTo("jdbc:h2:async:~/quiesce;write_delay=100;query_cache_size=8");
         assertThat(reliableUrl("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"))
                 .isEqualTo("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"
                         + "&ApplicationName=quiesce&connectTimeout=5");
@@ -85,8 +90,12 @@ class DatabaseAddressTest {
     }
 
     @Test
+    void aDatabaseInMemoryGetsOnlyTheStatementCache() {
+        assertThat(reliableUrl("jdbc:h2:mem:x")).isEqualTo("jdbc:h2:mem:x;QUERY_CACHE_SIZE=512");
+    }
+
+    @Test
     void otherDatabasesAreLeftAlone() {
-        assertThat(reliableUrl("jdbc:h2:mem:x")).isEqualTo("jdbc:h2:mem:x");
         assertThat(reliableUrl("")).isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +35,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
     private static final String JOB_DIRECTORY_TEST = "test -d .quiesce/";
 
     private static final String STILL_RUNS = "job=";
+    private static final Pattern FIRST_WORDS = Pattern.compile("\\.\\*([\\w /=-]+)(?![?*{])");
 
     /** One call that reached a node. */
     public record Asked(Target target, Command command) {
@@ -45,7 +47,8 @@ public final class ScriptedCommandRunner implements CommandRunner {
     /** One call of {@link #stop} or {@link #forget}: the node and the id or its prefix. */
     public record Named(Target target, String id) {}
 
-    private record Rule(Predicate<Target> node, Pattern line, BiFunction<Target, Command, CommandResult> answer) {}
+    private record Rule(
+            Predicate<Target> node, Predicate<String> line, BiFunction<Target, Command, CommandResult> answer) {}
 
     private final Deque<Rule> rules = new ArrayDeque<>();
     private final List<Asked> asked = new ArrayList<>();
@@ -65,14 +68,22 @@ public final class ScriptedCommandRunner implements CommandRunner {
         return new Answer(target -> target.node().equals(node), line);
     }
 
+    /** A pattern that begins with {@code .*} backtracks through a whole script, so its first words are looked for first. */
+    private static Predicate<String> matching(String pattern) {
+        Predicate<String> whole = Pattern.compile(pattern, Pattern.DOTALL).asMatchPredicate();
+        Matcher words = FIRST_WORDS.matcher(pattern);
+        String required = words.lookingAt() && !pattern.contains("|") ? words.group(1) : "";
+        return line -> line.contains(required) && whole.test(line);
+    }
+
     /** The second half of a rule. */
     public final class Answer {
         private final Predicate<Target> node;
-        private final Pattern line;
+        private final String line;
 
         private Answer(Predicate<Target> node, String line) {
             this.node = node;
-            this.line = Pattern.compile(line, Pattern.DOTALL);
+            this.line = line;
         }
 
         public ScriptedCommandRunner prints(String out) {
@@ -110,8 +121,8 @@ public final class ScriptedCommandRunner implements CommandRunner {
         /** Answers with this function, which runs on the caller's thread and may block. */
         public ScriptedCommandRunner by(BiFunction<Target, Command, CommandResult> answer) {
             synchronized (ScriptedCommandRunner.this) {
-                hasIdentities |= line.pattern().startsWith("uname -n");
-                rules.addFirst(new Rule(node, line, answer));
+                hasIdentities |= line.startsWith("uname -n");
+                rules.addFirst(new Rule(node, matching(line), answer));
             }
             return ScriptedCommandRunner.this;
         }
@@ -154,8 +165,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
             }
             asked.add(new Asked(target, command));
             rule = rules.stream()
-                    .filter(r -> r.node().test(target)
-                            && r.line().matcher(command.line()).matches())
+                    .filter(r -> r.node().test(target) && r.line().test(command.line()))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(
                             "no rule answers %s on %s: %s".formatted(command.id(), target, command.line())));

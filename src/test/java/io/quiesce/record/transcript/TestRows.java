@@ -20,19 +20,22 @@ public final class TestRows {
     /** Replays the result of the migrations, which is many times faster than running them. */
     public static DataSource migratedDatabase() {
         DataSource database = emptyDatabase();
-        new JdbcTemplate(database).execute(Migrated.SCRIPT);
+        new JdbcTemplate(database).batchUpdate(Migrated.STATEMENTS);
         return database;
     }
 
     /** Migrates one database on first use. */
     private static final class Migrated {
 
-        static final String SCRIPT = dump();
+        /** Sent one by one: given a single text, H2 tokenises the whole rest again after each statement. */
+        static final String[] STATEMENTS = dump();
 
-        private static String dump() {
+        private static String[] dump() {
             DataSource database = emptyDatabase();
             migrate(database, "latest");
-            return String.join("\n", texts(JdbcClient.create(database), "script nopasswords nosettings"));
+            return texts(JdbcClient.create(database), "script nopasswords nosettings").stream()
+                    .filter(row -> !row.startsWith("--"))
+                    .toArray(String[]::new);
         }
     }
 

@@ -51,7 +51,7 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     static void inventory(DynamicPropertyRegistry properties) {
         write(FILE, inventory(RULES));
         properties.add("quiesce.inventory", FILE::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reserved;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000");
+        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reserved;DB_CLOSE_DELAY=-1");
     }
 
     private static String inventory(String rules) {

@@ -34,6 +34,10 @@ public final class ControllersInMemory {
         return transcript;
     }
 
+    public JdbcClient jdbc() {
+        return jdbc;
+    }
+
     public Leases leases() {
         DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
         return new Leases(jdbc, transcript, noEngine.getBeanProvider(RepositoryService.class));

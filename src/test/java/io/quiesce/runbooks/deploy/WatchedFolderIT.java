@@ -50,7 +50,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @InEngine
 @TestPropertySource(
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:watched-folder;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:watched-folder;DB_CLOSE_DELAY=-1",
             "quiesce.runbooks-every=PT0.3S"
         })
 @ExtendWith(OutputCaptureExtension.class)

@@ -123,7 +123,13 @@ public final class PlanFixtures {
             Supplier<String> planHash,
             DrawnActs drawn) {
         return new PlanCheck(
-                kept.leases(), plans, typesOf(type), engineWith(planHash), new PlanAgain(drawn), kept.transcript());
+                kept.leases(),
+                plans,
+                typesOf(type),
+                engineWith(planHash),
+                new PlanAgain(drawn),
+                kept.transcript(),
+                kept.jdbc());
     }
 
     static PlanTypes typesOf(Class<? extends Surveyed> type) {

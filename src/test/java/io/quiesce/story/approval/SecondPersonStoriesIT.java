@@ -111,7 +111,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         properties.add("quiesce.runbooks", folder.resolve("watched")::toString);
         properties.add("quiesce.runbooks-every", () -> "PT0.3S");
         properties.add("quiesce.approval.second-person", () -> true);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:second;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000");
+        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:second;DB_CLOSE_DELAY=-1");
     }
 
     @AfterAll

@@ -47,7 +47,7 @@ class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
     static void inventory(DynamicPropertyRegistry properties) throws IOException {
         Path file = write(folder.resolve("inventory.yml"), shared());
         properties.add("quiesce.inventory", file::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:secrets;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000");
+        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:secrets;DB_CLOSE_DELAY=-1");
     }
 
     private static String shared() throws IOException {

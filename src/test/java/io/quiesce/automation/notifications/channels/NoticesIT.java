@@ -63,7 +63,7 @@ import org.springframework.test.context.TestPropertySource;
 @InEngine
 @TestPropertySource(
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:notices;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
+            "spring.datasource.url=jdbc:h2:mem:notices;DB_CLOSE_DELAY=-1",
             "spring.mail.host=127.0.0.1",
             "quiesce.address=https://quiesce.example.org/",
             "quiesce.notices.from=quiesce@example.org",
