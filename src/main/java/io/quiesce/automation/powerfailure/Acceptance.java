@@ -46,7 +46,7 @@ final class Acceptance {
                         dataWarnings, dataChecks(known), plan.document().checks()))
                 .orElse(finding -> false);
         return plan.findings().stream()
-                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(Finding::countsOnBattery)
                 .filter(finding -> !SiteCode.STAYS_ON.id().equals(finding.code()) && !isAccepted.test(finding))
                 .toList();
     }

@@ -4,7 +4,6 @@ import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.remote.power.PowerState.PowerUnknown;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
@@ -140,8 +139,8 @@ final class SilentBmcs implements DisposableBean {
     /** Returns the nodes whose BMC was silent; empty if the plan has any other finding that is more than a note. */
     static List<Target> onlyObstacles(String cluster, List<Finding> findings) {
         List<Finding> obstacles = findings.stream()
-                .filter(finding -> finding.severity() != FindingSeverity.INFORMS
-                        && !SiteCode.STAYS_ON.id().equals(finding.code()))
+                .filter(finding ->
+                        finding.countsOnBattery() && !SiteCode.STAYS_ON.id().equals(finding.code()))
                 .toList();
         return obstacles.stream().allMatch(finding -> SILENT_BMC.equals(finding.kind()))
                 ? obstacles.stream()

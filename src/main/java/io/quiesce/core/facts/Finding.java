@@ -1,5 +1,6 @@
 package io.quiesce.core.facts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     code and its values are the key
  * @param code the {@link FindingCode#id}; null if an earlier release stored the finding.
  * @param values what the text was filled with, by name; empty if an earlier release stored the finding
+ * @param noteOnBattery see {@link FindingCode#isNoteOnBattery}
  */
 public record Finding(
         FindingSeverity severity,
@@ -23,7 +25,8 @@ public record Finding(
         String text,
         @Nullable String kind,
         @Nullable String code,
-        Map<String, List<String>> values)
+        Map<String, List<String>> values,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noteOnBattery)
         implements Comparable<Finding> {
 
     private static final int MAX_TEXT_LENGTH = 1000;
@@ -43,12 +46,18 @@ public record Finding(
                 code.text(values),
                 null,
                 code.id(),
-                code.template().named(values));
+                code.template().named(values),
+                code.isNoteOnBattery());
     }
 
     /** Returns a copy that is identified by this key instead of by its text. */
     public Finding ofKind(String word) {
-        return new Finding(severity, subject, text, word, code, values);
+        return new Finding(severity, subject, text, word, code, values, noteOnBattery);
+    }
+
+    /** Whether this is more than a note during a power failure. A block always is. */
+    public boolean countsOnBattery() {
+        return severity == FindingSeverity.BLOCKS || (severity == FindingSeverity.NEEDS_CONSENT && !noteOnBattery);
     }
 
     /** Whether consent to this finding extends to {@code other}, which must be the same finding and no more severe. */

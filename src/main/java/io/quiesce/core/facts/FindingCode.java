@@ -17,6 +17,14 @@ public interface FindingCode {
 
     FindingTemplate template();
 
+    /**
+     * Whether every approval in advance accepts a warning with this code. Return true for each warning that release
+     * 1.1.0 did not have, unless going on costs more data than the power cut: an upgrade must not disarm an approval.
+     */
+    default boolean isNoteOnBattery() {
+        return false;
+    }
+
     /** Returns the stable id, such as {@code host.clock-skew}. */
     default String id() {
         return prefix() + "." + name().toLowerCase(Locale.ROOT).replace('_', '-');

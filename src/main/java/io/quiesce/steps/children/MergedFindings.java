@@ -143,7 +143,13 @@ final class MergedFindings {
 
     static Finding about(String subject, Finding finding) {
         return new Finding(
-                finding.severity(), subject, finding.text(), finding.kind(), finding.code(), finding.values());
+                finding.severity(),
+                subject,
+                finding.text(),
+                finding.kind(),
+                finding.code(),
+                finding.values(),
+                finding.noteOnBattery());
     }
 
     static CheckResult about(String subject, CheckResult result) {
