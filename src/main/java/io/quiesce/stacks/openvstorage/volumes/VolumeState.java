@@ -15,7 +15,7 @@ public enum VolumeState {
     TEMPLATE,
     /** The snapshot was deleted, and a check confirmed that it is gone. */
     CLEANED,
-    /** The snapshot, and with it all that was written before, is in the backend. */
+    /** The snapshot has {@code in_backend} set: all that was written before it is in the backend. */
     FLUSHED,
     /** The volume exists and works; no flush was requested. */
     PRESENT,

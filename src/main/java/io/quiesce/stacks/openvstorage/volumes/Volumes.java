@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * Lists the volumes of the vPools that a node serves, and flushes them to the backend with a snapshot.
  *
  * <p>Each call sends one command for all vPools of the node. The volumedriver serialises these calls anyway
- * (src/filesystem/XMLRPC.cpp of openvstorage/volumedriver). Each phase works on the volumes that the node owns at that
+ * (src/filesystem/XMLRPC.cpp of openvstorage/volumedriver). Each action works on the volumes that the node owns at that
  * moment, and reports the others as not local. A client of volumedriver 5 waits for each volume's owner without a
  * timeout. The script therefore limits each request, so a hung owner hides only its own volumes.
  */
@@ -96,8 +96,11 @@ public final class Volumes {
                         .describedAs("Flush the volumes, with a snapshot of each"));
     }
 
-    /** Checks whether the snapshots have reached the backend, and makes missing ones; an act that may be repeated. */
-    public Reading<VolumeReport> pollAndBegin(Target target, List<VPoolAccess> pools, String snapshot) {
+    /**
+     * Reads {@code in_backend} of each snapshot, and makes the snapshots that are missing. A change that may be
+     * repeated; see {@code poll} in {@code volumes.py}.
+     */
+    public Reading<VolumeReport> snapshotAndPoll(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
                 act("poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true))
@@ -133,12 +136,12 @@ public final class Volumes {
     }
 
     private Reading<VolumeReport> look(
-            Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
-        return run(target, Command.read("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN)));
+            Target target, String action, List<VPoolAccess> pools, Map<String, Object> request) {
+        return run(target, Command.read("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN)));
     }
 
-    private Command act(String phase, List<VPoolAccess> pools, Map<String, Object> request) {
-        return Command.act("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN));
+    private Command act(String action, List<VPoolAccess> pools, Map<String, Object> request) {
+        return Command.act("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN));
     }
 
     private Reading<VolumeReport> run(Target target, Command command) {
@@ -150,7 +153,7 @@ public final class Volumes {
         return Reading.of(result, Volumes::parse);
     }
 
-    private String line(String phase, List<VPoolAccess> pools, Map<String, Object> request) {
+    private String line(String action, List<VPoolAccess> pools, Map<String, Object> request) {
         if (pools.isEmpty()) {
             throw new IllegalArgumentException("no vPool was selected; an empty selection is never 'all'");
         }
@@ -162,7 +165,7 @@ public final class Volumes {
         arguments.put("longest", MAX_TIMEOUT.minus(MARGIN).toSeconds());
         arguments.put("patience", patience.toSeconds());
         String seconds = Long.toString(MAX_TIMEOUT.toSeconds());
-        return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", phase, Json.write(arguments));
+        return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", action, Json.write(arguments));
     }
 
     static Reading<VolumeReport> parse(Exited exited) {

@@ -1,6 +1,6 @@
 # What Quiesce asks of the volumedrivers of one node. Python 2.7 and 3, sent on standard input:
-#   python2.7 - <phase> <request as JSON>
-# Phases: list, leftovers (read only); begin, poll, end (a flush by snapshots whose name the caller gives); restart.
+#   python2.7 - <action> <request as JSON>
+# Actions: list, leftovers (read only); begin, poll, end (a flush by snapshots whose name the caller gives); restart.
 # Prints one JSON object a line and {"end": <lines>} at last; a fault of one volume never hides another.
 #
 # A client passes each question on to the volume's owner and waits for it without a limit. No signal ends such a call.
@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 answers = os.fdopen(os.dup(1), 'w')
 os.dup2(2, 1)
 
-phase = sys.argv[1]
+action = sys.argv[1]
 request = json.loads(sys.argv[2])
 snapshot = str(request.get('snapshot', ''))
 prefix = str(request.get('prefix', ''))
@@ -161,19 +161,19 @@ def restart(client, volume):
 
 
 def owned(client, volume, info):
-    if phase == 'list':
+    if action == 'list':
         return show(client, volume, info)
-    if phase == 'leftovers':
+    if action == 'leftovers':
         return {'state': 'pending' if busy(client, volume) else 'present', 'snapshots': ours(client, volume)}
-    if phase == 'end':
+    if action == 'end':
         return end(client, volume)
     if info.halted:
         return {'state': 'halted'}
-    return (begin if phase == 'begin' else poll)(client, volume)
+    return (begin if action == 'begin' else poll)(client, volume)
 
 
 def one(client, volume, me, tell):
-    if phase == 'restart':
+    if action == 'restart':
         tell('working')
         return restart(client, volume)
     info = client.info_volume(volume)
@@ -194,7 +194,7 @@ def listed(client, me):
     """The volumes to ask about, and those of others. Clients before 6.0 cannot tell them apart."""
     everything = list(map(str, client.list_volumes()))
     found = [v for v in everything if v not in excepted]
-    if phase == 'restart':
+    if action == 'restart':
         # a volume that nobody runs is on no node's own list
         return {'ask': found, 'others': []}
     try:
@@ -209,7 +209,7 @@ def listed(client, me):
 
 def connected(client, me):
     """Who uses volumes of this node over the network, each by address and volume. None: clients before 6.1 cannot tell."""
-    if phase != 'list':
+    if action != 'list':
         return []
     if not hasattr(client, 'list_client_connections'):
         return None
@@ -343,7 +343,7 @@ class Caller(object):
 
 def asked(pool, left):
     """Yields each question in left with its answer; more may be added meanwhile."""
-    idle, busy, most, patience = [], [], CALLERS if phase == 'restart' else 1, PATIENCE
+    idle, busy, most, patience = [], [], CALLERS if action == 'restart' else 1, PATIENCE
     while left or busy:
         while left and now() >= limit:
             yield left.pop(0), {'state': 'owner-down', 'exc': 'Silence', 'msg': 'not asked: others took too long'}
@@ -387,11 +387,11 @@ for pool in request['pools']:
     for volume in others:
         say(vpool=vpool, volume=volume, state='not-local')
 
-if phase == 'list':
+if action == 'list':
     say(addresses=addresses())
 
 # last of all, in the time that the volumes have left
-for pool in request['pools'] if phase == 'list' else []:
+for pool in request['pools'] if action == 'list' else []:
     named = disks(pool['mount'].rstrip('/')) if pool['mount'] else {}
     ids = dict((disk['path'], answer.get('id')) for disk, answer in asked(pool, [{'path': path} for path in sorted(named)]))
     for path in sorted(named):

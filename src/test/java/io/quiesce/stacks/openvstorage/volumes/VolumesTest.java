@@ -284,12 +284,12 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
         assertThat(stored().path("a").path("snapshots")).hasSize(2);
 
-        VolumeReport pending = answerOf(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT));
+        VolumeReport pending = answerOf(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT));
         assertThat(pending.volumes().get(0).state()).isEqualTo(VolumeState.PENDING);
         assertThat(pending.volumes().get(0).waitingBytes()).hasValue(4096);
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
-        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.FLUSHED);
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.FLUSHED);
         assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(stored().path("a").path("snapshots")).hasSize(1);
@@ -300,11 +300,11 @@ class VolumesTest {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'hourly', 'in_backend': false}]}");
 
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
-        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
-        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
-        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.PENDING);
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.PENDING);
     }
 
     @ParameterizedTest
@@ -424,7 +424,7 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT)))
                 .containsEntry("a", VolumeState.HALTED)
                 .containsEntry("t", VolumeState.TEMPLATE);
-        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.HALTED);
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.HALTED);
     }
 
     @Test
@@ -573,7 +573,7 @@ class VolumesTest {
     void aHangingVolumedriverIsNotRead() {
         Volumes scripted = new Volumes(answering(exited(137, "", "")));
 
-        assertThat(whyNotRead(scripted.pollAndBegin(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(whyNotRead(scripted.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT)))
                 .contains("within 1800 s");
     }
 
@@ -588,7 +588,7 @@ class VolumesTest {
 
         new Volumes(all).list(N1, List.of(VP1));
         new Volumes(all).leftovers(N1, List.of(VP1), SNAPSHOT, Set.of());
-        new Volumes(all).pollAndBegin(N1, List.of(VP1), SNAPSHOT);
+        new Volumes(all).snapshotAndPoll(N1, List.of(VP1), SNAPSHOT);
         new Volumes(all).begin(N1, List.of(VP1), SNAPSHOT);
         new Volumes(all).end(N1, List.of(VP1), SNAPSHOT);
 

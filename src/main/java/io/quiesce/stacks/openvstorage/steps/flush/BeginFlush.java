@@ -6,7 +6,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
@@ -31,12 +31,12 @@ import org.springframework.stereotype.Component;
 @Component
 public final class BeginFlush implements Step {
 
-    private final FlushPhase phase;
+    private final FlushRequests requests;
     private final ShutdownRecords records;
     private final Decisions decisions;
 
-    BeginFlush(FlushPhase phase, ShutdownRecords records, Decisions decisions) {
-        this.phase = phase;
+    BeginFlush(FlushRequests requests, ShutdownRecords records, Decisions decisions) {
+        this.requests = requests;
         this.records = records;
         this.decisions = decisions;
     }
@@ -44,19 +44,19 @@ public final class BeginFlush implements Step {
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushPhase.STEPS))) {
-            Outcome removed = phase.run(context, name(), Volumes::end, ended -> Outcome.done());
+        if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushRequests.STEPS))) {
+            Outcome removed = requests.run(context, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(runId, record -> record.withFlushed(true));
-        return phase.run(context, name(), Volumes::begin, begun -> {
+        return requests.run(context, name(), Volumes::begin, begun -> {
             // a guest that has started since the stop writes after its snapshot, and may be gone again at the power-off
             if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
                     .running()
                     .isEmpty()) {
-                records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE));
+                records.change(runId, record -> record.withSecondFlush(SecondFlushState.DUE));
             }
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {

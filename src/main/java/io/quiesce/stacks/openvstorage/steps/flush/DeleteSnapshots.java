@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 @Component
 public final class DeleteSnapshots implements Step {
 
-    private final FlushPhase phase;
+    private final FlushRequests requests;
     private final ShutdownRecords records;
     private final FlushConsents consents;
 
-    DeleteSnapshots(FlushPhase phase, ShutdownRecords records, FlushConsents consents) {
-        this.phase = phase;
+    DeleteSnapshots(FlushRequests requests, ShutdownRecords records, FlushConsents consents) {
+        this.requests = requests;
         this.records = records;
         this.consents = consents;
     }
@@ -35,7 +35,7 @@ public final class DeleteSnapshots implements Step {
             // the power-off would refuse as well, but from there no way leads back to the flush
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
-        return phase.run(context, name(), Volumes::end, ended -> {
+        return requests.run(context, name(), Volumes::end, ended -> {
             List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
             if (!left.isEmpty()) {
                 // another try may delete them

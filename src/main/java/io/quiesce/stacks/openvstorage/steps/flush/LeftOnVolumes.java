@@ -32,14 +32,17 @@ public final class LeftOnVolumes {
     private final NewPlans plans;
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final LateFlush lateFlush;
+    private final FlushAfterRestart flushAfterRestart;
 
     LeftOnVolumes(
-            NewPlans plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords, LateFlush lateFlush) {
+            NewPlans plans,
+            ShutdownRecords records,
+            RecordPerRun<HealthRecord> healthRecords,
+            FlushAfterRestart flushAfterRestart) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
-        this.lateFlush = lateFlush;
+        this.flushAfterRestart = flushAfterRestart;
     }
 
     public StackRemains remove(StepContext context) {
@@ -81,9 +84,9 @@ public final class LeftOnVolumes {
     /** A run with a shutdown record is no restart. */
     private void removeSnapshotsOfRestart(StepContext context, List<String> left) {
         String runId = context.runId();
-        if (lateFlush.mayHaveSnapshots(runId) && records.of(runId).equals(ShutdownRecord.EMPTY)) {
+        if (flushAfterRestart.mayHaveSnapshots(runId) && records.of(runId).equals(ShutdownRecord.EMPTY)) {
             plans.latest(runId, SurveyedRestart.class)
-                    .ifPresent(restart -> left.addAll(lateFlush.removeSnapshots(context, restart.plan())));
+                    .ifPresent(restart -> left.addAll(flushAfterRestart.removeSnapshots(context, restart.plan())));
         }
     }
 

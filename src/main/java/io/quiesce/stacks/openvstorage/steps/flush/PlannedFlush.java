@@ -30,15 +30,15 @@ public final class PlannedFlush {
     private PlannedFlush() {}
 
     /**
-     * Runs the phase. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
+     * Sends the request. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
      * single-server plan, the sample holds only the volumes that this server owns.
      */
     public static VolumeSample over(
-            ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> phase) {
+            ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> request) {
         Map<Target, List<VPoolAccess>> pools = pools(plan);
         Map<Target, Reading<VolumeReport>> readings = pools.isEmpty()
                 ? Map.of()
-                : fanOut.over(pools.keySet(), target -> phase.apply(target, pools.getOrDefault(target, List.of())));
+                : fanOut.over(pools.keySet(), target -> request.apply(target, pools.getOrDefault(target, List.of())));
         return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
     }
 

@@ -5,7 +5,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushAnswers;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * <p>A silent node causes a temporary failure. The sample is still stored, because the other nodes keep flushing.
  */
 @Described(
-        name = "Count unflushed volumes",
+        name = "Continue flush",
         text = "Counts the volumes whose snapshot is not in the backend yet. A volume whose earlier "
                 + "snapshot was still on its way gets its own as soon as that one has arrived.",
         parts = Drains.class,
@@ -33,17 +33,17 @@ public final class SampleFlush implements Step {
 
     public static final String DRAIN = "flush";
 
-    private final FlushPhase phase;
+    private final FlushRequests requests;
     private final Drains drains;
 
-    SampleFlush(FlushPhase phase, Drains drains) {
-        this.phase = phase;
+    SampleFlush(FlushRequests requests, Drains drains) {
+        this.requests = requests;
         this.drains = drains;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        FlushAnswers answers = phase.ask(context, Volumes::pollAndBegin);
+        FlushAnswers answers = requests.ask(context, Volumes::snapshotAndPoll);
         List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {

@@ -13,7 +13,7 @@ import io.quiesce.stacks.openvstorage.restart.Comparison;
 import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.restart.StateBeforeShutdown;
-import io.quiesce.stacks.openvstorage.steps.flush.LateFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushAfterRestart;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
@@ -48,20 +48,20 @@ final class CompareWithBefore implements Step {
 
     private final ShutdownRecords records;
     private final Debts debts;
-    private final LateFlush lateFlush;
+    private final FlushAfterRestart flushAfterRestart;
     private final LostLogs lostLogs;
 
-    CompareWithBefore(ShutdownRecords records, Debts debts, LateFlush lateFlush, LostLogs lostLogs) {
+    CompareWithBefore(ShutdownRecords records, Debts debts, FlushAfterRestart flushAfterRestart, LostLogs lostLogs) {
         this.records = records;
         this.debts = debts;
-        this.lateFlush = lateFlush;
+        this.flushAfterRestart = flushAfterRestart;
         this.lostLogs = lostLogs;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
-        Optional<Map<String, String>> unflushed = lateFlush.verify(context, plan);
+        Optional<Map<String, String>> unflushed = flushAfterRestart.verify(context, plan);
         if (unflushed.isEmpty()) {
             return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
         }

@@ -14,7 +14,7 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class LiveObstacles {
                 new ArrayList<>(Obstacles.of(survey, server, quorum, volumesOf(server, surveyed.plan())));
         if (findings.stream().map(Finding::code).anyMatch(WRITERS::contains)
                 && !transcript.samples(context.runId(), SampleFlush.DRAIN).isEmpty()) {
-            records.change(context.runId(), record -> record.withSecondFlush(SecondFlush.DUE));
+            records.change(context.runId(), record -> record.withSecondFlush(SecondFlushState.DUE));
         }
         if (surveyed.reboot() != null) {
             findings.addAll(new RebootFindings(survey, server).faultsOfOthers());

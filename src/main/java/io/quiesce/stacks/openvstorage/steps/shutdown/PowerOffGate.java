@@ -9,7 +9,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
@@ -52,7 +52,7 @@ public final class PowerOffGate {
         List<MachineToStop> writers = debts.unexcused(seen.guests()).asPlanned();
         if (!writers.isEmpty() && !seen.flush().isEmpty()) {
             records.change(
-                    context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlush.DUE));
+                    context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlushState.DUE));
         }
         return debts.first(seen).map(failure -> new UnmetPrecondition(failure, debts.isOnItsWay(seen)));
     }

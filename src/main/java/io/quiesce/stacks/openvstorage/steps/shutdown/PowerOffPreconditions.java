@@ -10,7 +10,7 @@ import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
@@ -143,7 +143,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     }
 
     private Optional<Failure> writesSinceFlush() {
-        return record.secondFlush() == SecondFlush.DUE
+        return record.secondFlush() == SecondFlushState.DUE
                 ? Optional.of(PowerOffSentences.writtenSinceFlush())
                 : Optional.empty();
     }

@@ -18,9 +18,9 @@ import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
-import io.quiesce.stacks.openvstorage.steps.flush.RepeatedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.flush.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
@@ -56,7 +56,7 @@ public final class SecondDrain {
     private final FlushConsents consents;
     private final NodeReboots reboots;
     private final GuestsOfPlan guests;
-    private final RepeatedFlush flush;
+    private final SecondFlush flush;
     private final MayStop mayStop;
 
     SecondDrain(
@@ -67,7 +67,7 @@ public final class SecondDrain {
             FlushConsents consents,
             NodeReboots reboots,
             GuestsOfPlan guests,
-            RepeatedFlush flush,
+            SecondFlush flush,
             MayStop mayStop) {
         this.gate = gate;
         this.records = records;
@@ -93,11 +93,11 @@ public final class SecondDrain {
         // no probe runs while a question is open, so a guest may have started, written and stopped meanwhile
         if (context.round() == 0 && isAllOn && (isRetry(runId) || !recovered.isEmpty())) {
             // a skipped node may still have its first snapshot
-            records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE)
+            records.change(runId, record -> record.withSecondFlush(SecondFlushState.DUE)
                     .withFlushed(record.flushed() || !recovered.isEmpty()));
         }
-        SecondFlush state = records.of(runId).secondFlush();
-        if (state == SecondFlush.DONE_AFTER_PATCH || (state == SecondFlush.NOT_DUE && !isPatched)) {
+        SecondFlushState state = records.of(runId).secondFlush();
+        if (state == SecondFlushState.DONE_AFTER_PATCH || (state == SecondFlushState.NOT_DUE && !isPatched)) {
             return Optional.empty();
         }
         PowerOffPreconditions debts = gate.preconditions(runId, plan);
@@ -160,7 +160,7 @@ public final class SecondDrain {
             }
             if (hasWriters) {
                 records.change(context.runId(), record -> record.withMachines(running.asPlanned())
-                        .withSecondFlush(SecondFlush.DUE));
+                        .withSecondFlush(SecondFlushState.DUE));
                 return running.notRead().isEmpty() && (isPatched || isRetry(context.runId()))
                         ? Optional.of(stop(running))
                         : Optional.empty();
@@ -198,7 +198,7 @@ public final class SecondDrain {
         private Optional<Outcome> flush(boolean isPatched) {
             Optional<Failure> unfinished = flush.advance(context, step, plan, excused);
             if (unfinished.isEmpty()) {
-                SecondFlush next = isPatched ? SecondFlush.DONE_AFTER_PATCH : SecondFlush.NOT_DUE;
+                SecondFlushState next = isPatched ? SecondFlushState.DONE_AFTER_PATCH : SecondFlushState.NOT_DUE;
                 records.change(context.runId(), record -> record.withSecondFlush(next));
                 context.note("The volumes were flushed again.");
             }

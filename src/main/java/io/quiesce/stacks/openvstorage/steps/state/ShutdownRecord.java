@@ -32,10 +32,10 @@ public record ShutdownRecord(
         boolean flushed,
         List<String> leftOut,
         List<Stopped> stopped,
-        SecondFlush secondFlush) {
+        SecondFlushState secondFlush) {
 
     public static final ShutdownRecord EMPTY = new ShutdownRecord(
-            List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), SecondFlush.NOT_DUE);
+            List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), SecondFlushState.NOT_DUE);
 
     /** A node that went down, and when that was seen. */
     public record Stopped(String node, Instant at) {}
@@ -49,7 +49,7 @@ public record ShutdownRecord(
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
         // records stored by an earlier release lack this field
-        secondFlush = secondFlush == null ? SecondFlush.NOT_DUE : secondFlush;
+        secondFlush = secondFlush == null ? SecondFlushState.NOT_DUE : secondFlush;
     }
 
     /** Adds running machines. A machine that is already recorded keeps its first entry. */
@@ -122,7 +122,7 @@ public record ShutdownRecord(
         return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped, secondFlush);
     }
 
-    public ShutdownRecord withSecondFlush(SecondFlush now) {
+    public ShutdownRecord withSecondFlush(SecondFlushState now) {
         return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, now);
     }
 

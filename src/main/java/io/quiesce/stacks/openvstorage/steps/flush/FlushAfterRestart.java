@@ -14,7 +14,7 @@ import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.restart.FlushProof;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
-import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushRequest;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds out at the end of a restart whether the data that a shutdown did not flush has reached the backend. */
 @Component
-public final class LateFlush {
+public final class FlushAfterRestart {
 
     /** After this time a person decides whether to check again. The upload goes on either way. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -39,7 +39,7 @@ public final class LateFlush {
     private final Cautions cautions;
     private final Debts debts;
 
-    LateFlush(Cautions cautions, Debts debts) {
+    FlushAfterRestart(Cautions cautions, Debts debts) {
         this.cautions = cautions;
         this.debts = debts;
     }
@@ -58,7 +58,7 @@ public final class LateFlush {
                 context.runId(),
                 DebtKind.SNAPSHOTS,
                 plan.unflushed().stream().flatMap(data -> data.disks().stream()).toList());
-        VolumeSample sample = ask(context, plan, Volumes::pollAndBegin);
+        VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
         if (context.waited().compareTo(TIMEOUT) < 0
                 && plan.unflushed().stream().anyMatch(data -> FlushProof.isUploading(data, sample))) {
             return Optional.empty();

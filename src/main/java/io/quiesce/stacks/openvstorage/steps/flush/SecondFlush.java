@@ -9,8 +9,8 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushAnswers;
-import io.quiesce.stacks.openvstorage.steps.flush.FlushPhase.FlushRequest;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
@@ -27,11 +27,11 @@ import org.springframework.stereotype.Component;
 
 /** Flushes once more, within the rounds of a step that is about to take nodes down. */
 @Component
-public final class RepeatedFlush {
+public final class SecondFlush {
 
     private final ShutdownRecords records;
 
-    RepeatedFlush(ShutdownRecords records) {
+    SecondFlush(ShutdownRecords records) {
         this.records = records;
     }
 
@@ -45,7 +45,7 @@ public final class RepeatedFlush {
         records.change(context.runId(), record -> record.withFlushed(true));
         return unfinished(
                         step,
-                        ask(context, plan, excused, Volumes::pollAndBegin),
+                        ask(context, plan, excused, Volumes::snapshotAndPoll),
                         FLUSH_UNFINISHED,
                         "Writes since the first flush are not in the backend yet: %s.")
                 .or(() -> deleteSnapshots(context, step, plan, excused));

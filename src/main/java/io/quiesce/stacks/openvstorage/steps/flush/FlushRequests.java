@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
-/** One phase of a flush, on all nodes of the approved plan that serve a vPool, at the same time. */
+/** Sends one request of a flush to all nodes of the approved plan that serve a vPool, at the same time. */
 @Component
-final class FlushPhase {
+final class FlushRequests {
 
     /** The beans of the steps of a flush. */
     static final Set<String> STEPS =
@@ -31,11 +31,11 @@ final class FlushPhase {
 
     private final ShutdownRecords records;
 
-    FlushPhase(ShutdownRecords records) {
+    FlushRequests(ShutdownRecords records) {
         this.records = records;
     }
 
-    /** The request that a phase sends to one node. */
+    /** The method of {@link Volumes} to call for each node. */
     interface FlushRequest {
         Reading<VolumeReport> ask(Volumes volumes, Target target, List<VPoolAccess> pools, String snapshot);
     }
