@@ -8,6 +8,7 @@ import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent;
 import io.quiesce.runbooks.folder.FolderFiles;
 import io.quiesce.runbooks.folder.Runbook;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
@@ -24,12 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.camunda.bpm.engine.repository.ResourceTypes;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Checks every deployment against the rules, wherever it comes from. The engine calls this deployer first, within the
@@ -45,6 +48,9 @@ public final class DeploymentCheck implements Deployer {
 
     /** After these breaches nothing reads the files again, so that the refusal comes quickly. */
     private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
+
+    private static final SingletonSupplier<Set<String>> DIAGRAMS_IN_JAR = SingletonSupplier.of(
+            () -> Set.copyOf(RunbookFiles.diagramsInJar().texts().values()));
 
     private final DeploymentRules rules;
     private final ShippedFiles shipped;
@@ -84,11 +90,11 @@ public final class DeploymentCheck implements Deployer {
     }
 
     private List<Violation> violations(DeploymentEntity deployment, Map<String, FileText> files) {
-        Submission submission = new Submission(files, Optional.ofNullable(deployment.getTenantId()));
+        Optional<String> tenant = Optional.ofNullable(deployment.getTenantId());
         if (ProvenRunbooks.includes(files)) {
-            return rules.violationsOnThisServer(submission);
+            return rules.violationsOnThisServer(new Submission(files, tenant));
         }
-        List<Violation> violations = new ArrayList<>(rules.violations(submission));
+        List<Violation> violations = new ArrayList<>(rules.violations(new Submission(files, tenant, unedited(files))));
         List<Violation> beyondLimits = violations.stream()
                 .filter(violation -> BEYOND_LIMITS.contains(violation.rule()))
                 .toList();
@@ -97,6 +103,14 @@ public final class DeploymentCheck implements Deployer {
         }
         violations.addAll(EngineFaults.in(deployment, files, violations));
         return violations;
+    }
+
+    private static Set<String> unedited(Map<String, FileText> files) {
+        return files.entrySet().stream()
+                .filter(file ->
+                        DIAGRAMS_IN_JAR.obtain().contains(file.getValue().text()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private static ResourceEntity resource(String name, String text) {

@@ -23,6 +23,7 @@ import io.quiesce.runbooks.rules.checks.Timers;
 import io.quiesce.runbooks.rules.checks.VariableRules;
 import io.quiesce.runbooks.rules.checks.WaitRules;
 import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.EditedFiles;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
@@ -87,8 +88,8 @@ public final class RunbookRules implements DeploymentRules {
                 .filter(counts)
                 .toList();
         return Stream.concat(
-                        withoutConsequences(violations),
-                        Safety.of(contents, violations).stream().filter(counts))
+                        withoutConsequences(violations).map(new EditedFiles(contents)::blameCaller),
+                        Safety.of(contents, violations, counts).stream())
                 .distinct()
                 .sorted(Comparator.comparing(Violation::file))
                 .toList();

@@ -8,6 +8,8 @@ import io.quiesce.runbooks.rules.checks.ProcessRules;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.runbooks.rules.model.EditedFiles;
+import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.StepTask;
 import io.quiesce.runbooks.rules.model.Violation;
@@ -15,6 +17,7 @@ import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,8 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -51,7 +56,11 @@ public final class Safety {
     private final PathEffects effects;
     private final AnswerDestinations answers;
     private final Walk walk;
-    private final Set<Violation> violations = new LinkedHashSet<>();
+
+    /** Each breach, with the calls that first led to it. */
+    private final Map<Violation, List<Located<CallActivity>>> violations = new LinkedHashMap<>();
+
+    private final Set<List<Object>> unmetNeeds = new HashSet<>();
     private final Set<OrderedVisit> orderedVisits = new LinkedHashSet<>();
 
     /** The confirmation tasks that a run can reach although nobody has requested force. */
@@ -61,7 +70,8 @@ public final class Safety {
     private List<StepTask> checks = List.of();
 
     /** A step, reached with one value of its {@code inOrder} input. The path has the earlier values. */
-    private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
+    private record OrderedVisit(
+            Diagram diagram, ServiceTask task, OrderedChoice choice, Path path, List<Located<CallActivity>> calls) {}
 
     private Safety(Contents contents, List<Violation> broken) {
         this.contents = contents;
@@ -74,15 +84,16 @@ public final class Safety {
      * If the walk reaches its limit, returns only that breach: what an unfinished walk has found may be wrong.
      *
      * @param others the breaches of other rules, whose consequences are not reported again
+     * @param counts false for a breach that an exception allows
      */
-    public static List<Violation> of(Contents contents, List<Violation> others) {
+    public static List<Violation> of(Contents contents, List<Violation> others, Predicate<Violation> counts) {
         List<Violation> broken = others.stream()
                 .filter(violation -> MISLEADING.contains(violation.rule()))
                 .toList();
-        return new Safety(contents, broken).check();
+        return new Safety(contents, broken).check(counts);
     }
 
-    private List<Violation> check() {
+    private List<Violation> check(Predicate<Violation> counts) {
         for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
             try {
                 follow(runbook);
@@ -92,9 +103,17 @@ public final class Safety {
         }
         checkOrder();
         checkConfirmations();
-        walk.standstills().forEach((gateway, diagram) -> violations.add(SafetySentences.standstill(diagram, gateway)));
-        violations.addAll(answers.violations());
-        return List.copyOf(violations);
+        walk.standstills().forEach((gateway, diagram) -> report(SafetySentences.standstill(diagram, gateway)));
+        answers.violations().forEach(this::report);
+        EditedFiles edited = new EditedFiles(contents);
+        return violations.entrySet().stream()
+                .filter(found -> counts.test(found.getKey()))
+                .flatMap(found -> edited.blamePath(found.getKey(), found.getValue()).stream())
+                .toList();
+    }
+
+    private void report(Violation violation) {
+        violations.putIfAbsent(violation, walk.calls());
     }
 
     private void follow(Diagram runbook) {
@@ -111,17 +130,17 @@ public final class Safety {
         Walk.Stops stops = walk.from(runbook, onlyReports ? start.with(Set.of(Gates.ONLY_REPORTS)) : start);
         stops.uncaught().stream()
                 .flatMap(this::failedGates)
-                .forEach(gate -> violations.add(SafetySentences.gateUncaught(gate)));
+                .forEach(gate -> report(SafetySentences.gateUncaught(gate)));
         List<Path> ends = stops.ended();
         for (StepTask use : steps) {
             Collection<String> owed = use.step().order().owes();
             if (!owed.isEmpty()
                     && lacks(ends, PathEffects.settledFact(use.step().bean()))) {
-                violations.add(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
+                report(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
             }
         }
         if (lacks(ends, PathEffects.NOTHING_IN_FLIGHT)) {
-            violations.add(SafetySentences.abortWithoutCleanUp(runbook));
+            report(SafetySentences.abortWithoutCleanUp(runbook));
         }
     }
 
@@ -138,7 +157,7 @@ public final class Safety {
         answers.ledTo(diagram, node, path);
         boolean isDoneAtOnce = Diagram.loops(node).anyMatch(loop -> !loop.isSequential());
         if (isDoneAtOnce && effects.isInOrder(diagram, node)) {
-            violations.add(SafetySentences.allAtOnce(diagram, node));
+            report(SafetySentences.allAtOnce(diagram, node));
         }
         if (node instanceof ServiceTask task) {
             contents.step(task).ifPresent(step -> checkStep(diagram, task, step, path));
@@ -155,21 +174,21 @@ public final class Safety {
                 ? path.has(Path.APPROVED) || path.has(PathEffects.NO_APPROVAL)
                 : !order.plan() || (path.has(Path.APPROVED) && path.has(PathEffects.SURVEYED));
         if (!mayRun) {
-            violations.add(SafetySentences.notApproved(diagram, task));
+            report(SafetySentences.notApproved(diagram, task));
         }
         if (order.force().isPresent()
                 && !path.has(StepOrder.FORCE + order.force().get())) {
-            violations.add(
-                    SafetySentences.notConfirmed(diagram, task, order.force().get()));
+            report(SafetySentences.notConfirmed(diagram, task, order.force().get()));
         }
         if (isChange(task, step, path)) {
-            failedGates(path).forEach(gate -> violations.add(SafetySentences.gatePassedAlone(gate)));
+            failedGates(path).forEach(gate -> report(SafetySentences.gatePassedAlone(gate)));
         }
         order.needs().stream()
-                .filter(need -> need.stream().noneMatch(path::has))
-                .forEach(need -> violations.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
+                .filter(need -> need.stream().noneMatch(path::has) && unmetNeeds.add(List.of(task, need)))
+                .forEach(need -> report(
+                        new UnmetNeed(contents, new Located<>(diagram, task), walk.calls()).violation(need, path)));
         effects.choice(task, path, walk.values())
-                .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
+                .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path, walk.calls())));
     }
 
     /** Whether the task changes something for any call of its process. */
@@ -203,7 +222,7 @@ public final class Safety {
             unrequested.put(task, diagram);
         }
         if (DrawnQuestion.of(task).isApproval() && !path.has(PathEffects.SURVEYED) && !path.has(PathEffects.NO_PLAN)) {
-            violations.add(SafetySentences.approvalBeforeSurvey(diagram, task));
+            report(SafetySentences.approvalBeforeSurvey(diagram, task));
         }
     }
 
@@ -220,18 +239,18 @@ public final class Safety {
                 // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
                 .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
-                .forEach(step -> violations.add(SafetySentences.doneUnseen(diagram, end, step)));
+                .forEach(step -> report(SafetySentences.doneUnseen(diagram, end, step)));
     }
 
     /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
     private void checkConfirmations() {
-        Set<String> refused = violations.stream()
+        Set<String> refused = violations.keySet().stream()
                 .filter(violation -> violation.rule() == Rule.FORCE_NOT_CONFIRMED)
                 .map(Violation::file)
                 .collect(Collectors.toSet());
         unrequested.forEach((task, diagram) -> {
             if (!refused.contains(diagram.file())) {
-                violations.add(SafetySentences.nothingToConfirm(diagram, task));
+                report(SafetySentences.nothingToConfirm(diagram, task));
             }
         });
     }
@@ -243,15 +262,16 @@ public final class Safety {
         orderedVisits.forEach(visit -> visit.choice().earlier().stream()
                 .filter(earlier ->
                         taken.contains(earlier.fact()) && !visit.path().has(earlier.fact()))
-                .forEach(earlier -> violations.add(
-                        SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier))));
+                .forEach(earlier -> violations.putIfAbsent(
+                        SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier),
+                        visit.calls())));
     }
 
     private String stepNames(Collection<String> beans) {
         List<String> names = new ArrayList<>();
         for (String bean : new TreeSet<>(beans)) {
             Optional<StepDescription> step = contents.steps().find(bean);
-            names.add(step.map(StepDescription::name).orElse(bean.replace(StepOrder.FORCE, "")));
+            names.add(step.map(StepDescription::name).orElse(bean));
         }
         return String.join("' or '", names);
     }

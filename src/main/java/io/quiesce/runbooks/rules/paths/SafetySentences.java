@@ -102,14 +102,6 @@ final class SafetySentences {
                 "Call the phase 'Check, ask if it fails' instead. It leads 'retry' back to the check, and 'skip' to Confirm force. After 'abandon', only clean up.");
     }
 
-    static Violation tooEarly(Diagram diagram, FlowNode task, String needed) {
-        return diagram.violation(
-                Rule.STEP_TOO_EARLY,
-                task,
-                "A run can come to it before '%s' has done its work.".formatted(needed),
-                "Draw that step before it on every path.");
-    }
-
     static Violation approvalBeforeSurvey(Diagram diagram, FlowNode task) {
         return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,

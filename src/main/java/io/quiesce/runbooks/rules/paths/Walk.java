@@ -4,6 +4,7 @@ import io.quiesce.runbooks.rules.checks.ProcessRules;
 import io.quiesce.runbooks.rules.model.Condition;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class Walk {
     private final Map<ScopeEntry, ScopeExits> walkedScopes = new HashMap<>();
     private final Map<FlowNode, Diagram> standstills = new LinkedHashMap<>();
 
+    private final Deque<Located<CallActivity>> calls = new ArrayDeque<>();
     private boolean callsItself;
 
     /** A callback for each element where a run does something, called for each path that reaches it. */
@@ -81,6 +83,11 @@ final class Walk {
 
     Values values() {
         return values;
+    }
+
+    /** Returns the calls that have led to the element that the watcher is shown, the innermost first. */
+    List<Located<CallActivity>> calls() {
+        return List.copyOf(calls);
     }
 
     /** Returns the joins that wait forever, because a run cannot arrive on all of their incoming flows. */
@@ -340,8 +347,15 @@ final class Walk {
             repeat(
                     call,
                     path,
-                    one -> through(called.get(), called.get().process(), values.pathIntoCall(call, one), around(call)),
+                    one -> throughCall(call, called.get(), one),
                     (before, after) -> values.pathAfterCall(call, before, after));
+        }
+
+        private ScopeExits throughCall(CallActivity call, Diagram called, Path path) {
+            calls.push(new Located<>(diagram, call));
+            ScopeExits exits = through(called, called.process(), values.pathIntoCall(call, path), around(call));
+            calls.pop();
+            return exits;
         }
 
         /** @param leaving joins the path that led to the activity with a path inside it */

@@ -65,6 +65,39 @@ class LintCommandTest {
     }
 
     @Test
+    void blamesTheEditorsBoxesForAnOrderThatBreaksAShippedPhase() throws IOException {
+        Path mine = copy("open-vstorage-shutdown", "open-vstorage-shutdown-mine", "mine.bpmn");
+        edit(mine, "Ref=\"Call_FlushVolumes\"", "Ref=\"swapped\"");
+        edit(mine, "Ref=\"Call_StopVirtualMachines\"", "Ref=\"Call_FlushVolumes\"");
+        edit(mine, "Ref=\"swapped\"", "Ref=\"Call_StopVirtualMachines\"");
+
+        Session lint = Session.of("lint", folder.toString(), "--json");
+
+        assertThat(places(lint)).containsExactly("mine.bpmn Call_PowerOffExtras step-too-early");
+        assertThat(lint.out())
+                .contains("'Flush volumes' must follow 'Stop virtual machines'", "'Power off extra nodes'")
+                .doesNotContain("proceed");
+    }
+
+    @Test
+    void blamesAnEditedPhaseForWhatAShippedOneThenLacks() throws IOException {
+        Path mine = copy("stop-virtual-machines", "stop-virtual-machines", "stop-virtual-machines.bpmn");
+        Files.writeString(
+                mine,
+                Files.readString(mine)
+                        .replaceFirst(
+                                "(sourceRef=\"Start_StopRequested\" targetRef=\")\\w+",
+                                "$1End_VirtualMachinesStopped"));
+        copy("open-vstorage-shutdown", "open-vstorage-shutdown", "open-vstorage-shutdown.bpmn");
+
+        Session lint = Session.of("lint", folder.toString(), "--json");
+
+        assertThat(places(lint))
+                .contains("stop-virtual-machines.bpmn stop-virtual-machines step-too-early")
+                .allMatch(place -> place.startsWith("stop-virtual-machines.bpmn "));
+    }
+
+    @Test
     void findsMissingScriptsAndFormsThatNobodyUses() throws IOException {
         Path diagram = copy("ceph-shutdown", "ceph-mine", "mine.bpmn");
         Files.writeString(diagram, Files.readString(diagram).replaceFirst(">scripts/ceph/", ">scripts/gone/"));
