@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Says at the top of the page whether the log can be trusted. Only a verified seal counts as good. Pure. */
+/** Says at the top of the page whether the log can be trusted. It is green only if every entry is verified. Pure. */
 public record SealHeadline(SealState state, PageTime time) {
 
     private static final int MAX_FAULTS = 10;
@@ -23,7 +23,13 @@ public record SealHeadline(SealState state, PageTime time) {
         if (state.verdict() == Verdict.UNKNOWN_KEY || !state.trouble().isEmpty()) {
             return "waits";
         }
-        return isVerified() ? "good" : "over";
+        return isVerified() && coversEveryEntry() ? "good" : "over";
+    }
+
+    private boolean coversEveryEntry() {
+        Stamp verified = state.verifiedUpTo();
+        Stamp last = state.last();
+        return verified != null && last != null && verified.number() == last.number() && state.unsealedEvents() == 0;
     }
 
     /** A verdict is void once the seal that it ended with has gone from the database. */
@@ -55,10 +61,11 @@ public record SealHeadline(SealState state, PageTime time) {
         if (verified == null || !isVerified()) {
             return "The audit log is sealed, but not verified yet.";
         }
-        return "The audit log is unaltered up to %s %s."
+        return "The audit log is unaltered up to %s %s.%s"
                 .formatted(
                         verified.number() == last.number() ? "the last seal," : "the seal of",
-                        time.text(verified.time()));
+                        time.text(verified.time()),
+                        coversEveryEntry() ? "" : " Newer entries are not verified yet.");
     }
 
     public String detail() {

@@ -62,8 +62,10 @@ record ClusterNow(
         if (use != null && use.kept() != null) {
             return Optional.of(new Statement(Sign.bad, name + ": " + use.state() + "."));
         }
-        if (state.sign().isTrouble()
-                || state.valid().filter(ClusterState::shutDown).isPresent()) {
+        // a restart powers hosts on long before the next state is taken
+        boolean isStillOff = state.age() != StateNow.Age.BEFORE_RUN
+                && state.valid().filter(ClusterState::shutDown).isPresent();
+        if (state.sign().isTrouble() || isStillOff) {
             return state.valid().map(found -> new Statement(state.sign(), StateWords.verdict(found) + "."));
         }
         return lastWord()

@@ -28,9 +28,20 @@ class SealHeadlineTest {
     void vouchesOnlyForWhatWasVerified() {
         SealHeadline headline = of(Verdict.INTACT, OLDER, NEWEST, List.of(), "");
 
-        assertThat(headline.tone()).isEqualTo("good");
-        assertThat(headline.sentence()).contains("22:25").doesNotContain("last seal");
+        assertThat(headline.tone()).isEqualTo("over");
+        assertThat(headline.sentence()).contains("22:25", "Newer entries are not verified yet");
         assertThat(headline.detail()).contains("18,412", "22:30", "1 entry is not sealed");
+    }
+
+    @Test
+    void isGoodOnlyIfItCoversEveryEntry() {
+        SealState whole = new SealState(Verdict.INTACT, NOW, NEWEST, false, List.of(), NEWEST, 9, 0, List.of(), "");
+
+        assertThat(new SealHeadline(whole, new PageTime(NOW, ZoneOffset.UTC)).tone())
+                .isEqualTo("good");
+        assertThat(of(Verdict.INTACT, NEWEST, NEWEST, List.of(), "").tone())
+                .as("with an entry that is not sealed")
+                .isEqualTo("over");
     }
 
     @Test

@@ -83,6 +83,11 @@ final class CephCluster {
         return this;
     }
 
+    CephCluster foundOff() {
+        state = checked(CheckStatus.CRITICAL).state.asShutDown();
+        return this;
+    }
+
     CephCluster beingChecked() {
         checking = true;
         return this;
