@@ -66,6 +66,8 @@ public sealed interface CommandResult {
         REFUSED,
         /** The server did not let us in. */
         LOGIN_REFUSED,
+        /** The login worked, but sudo is missing or does not let this user through. */
+        SUDO_REFUSED,
         /** The host key is not in known_hosts: nothing is sent. */
         HOST_KEY_UNKNOWN,
         /** The host key differs from the known one: nothing is sent. */

@@ -81,10 +81,12 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
                         .formatted(endpoint, endpoint.user(), answered.code(), lastLine)));
     }
 
+    /** A shell that finds no sudo puts its own name first, and that name is our script. */
     NotStarted sudoRefusal(String complaint) {
+        String ofSudo = lastLine(complaint).replaceFirst("^.*?(?=sudo: )", "");
         return new NotStarted(
-                Reason.LOGIN_REFUSED,
-                "%s: '%s' may not use sudo there (%s)".formatted(endpoint, endpoint.user(), lastLine(complaint)));
+                Reason.SUDO_REFUSED,
+                "%s: '%s' cannot use sudo there (%s)".formatted(endpoint, endpoint.user(), ofSudo));
     }
 
     private static String lastLine(String text) {

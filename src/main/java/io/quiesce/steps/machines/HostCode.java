@@ -11,6 +11,9 @@ public enum HostCode implements FindingCode {
     NO_ANSWER("The node does not answer: {reason}.", "reason"),
     SHUT_DOWN("Off since the shutdown."),
     NO_LOGIN("Quiesce cannot log in: {reason}.", "reason"),
+    NO_SUDO(
+            "The login works, but sudo does not: {reason}. Install sudo, and let this user run it without a password.",
+            "reason"),
     NOT_TRUSTED("Quiesce does not trust the host: {reason}.", "reason"),
     NO_REBOOT_COMMAND(
             "The run was started with {variable}, but the inventory has no reboot.{key} for this node.",
@@ -62,6 +65,7 @@ public enum HostCode implements FindingCode {
         }
         return switch (notStarted.reason()) {
             case LOGIN_REFUSED -> NO_LOGIN;
+            case SUDO_REFUSED -> NO_SUDO;
             case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED -> NOT_TRUSTED;
             default -> NO_ANSWER;
         };

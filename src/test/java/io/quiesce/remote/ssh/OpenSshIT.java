@@ -120,13 +120,13 @@ class OpenSshIT {
 
     @ParameterizedTest
     @CsvSource({
-        "rbash, exec: restricted",
-        "nologin, This account is currently not available.",
-        "asked, a password is required"
+        "rbash, LOGIN_REFUSED, exec: restricted",
+        "nologin, LOGIN_REFUSED, This account is currently not available.",
+        "asked, SUDO_REFUSED, a password is required"
     })
-    void saysWhatKeepsALoginFromRunningCommands(String account, String why) {
+    void saysWhatKeepsALoginFromRunningCommands(String account, Reason reason, String why) {
         assertThat(read(account, "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
-            assertThat(not.reason()).isEqualTo(Reason.LOGIN_REFUSED);
+            assertThat(not.reason()).isEqualTo(reason);
             assertThat(not.why()).contains("'" + account + "'", why);
         });
     }

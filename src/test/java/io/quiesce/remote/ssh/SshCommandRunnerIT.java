@@ -420,10 +420,21 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
         for (Command command : List.of(Command.read(newId(), "true", PATIENT), Command.act(newId(), "true", PATIENT))) {
             assertThat(runner.run(NODE, command)).isInstanceOfSatisfying(NotStarted.class, not -> {
-                assertThat(not.reason()).isEqualTo(Reason.LOGIN_REFUSED);
+                assertThat(not.reason()).isEqualTo(Reason.SUDO_REFUSED);
                 assertThat(not.why()).contains("a password is required");
             });
         }
+    }
+
+    @Test
+    void aMissingSudoIsNamedWithoutOurOwnScript() throws Exception {
+        servers.withSudo(server, "exec sh -c 'PATH=/nowhere; exec sudo' \"$4\"");
+
+        assertThat(runner.run(NODE, Command.read(newId(), "true", PATIENT)))
+                .isInstanceOfSatisfying(NotStarted.class, not -> {
+                    assertThat(not.reason()).isEqualTo(Reason.SUDO_REFUSED);
+                    assertThat(not.why()).contains("sudo: not found").doesNotContain("eval");
+                });
     }
 
     @Test

@@ -119,6 +119,7 @@ class HostCheckTest {
     @CsvSource({
         "UNREACHABLE, NO_ANSWER",
         "LOGIN_REFUSED, NO_LOGIN",
+        "SUDO_REFUSED, NO_SUDO",
         "HOST_KEY_UNKNOWN, NOT_TRUSTED",
         "HOST_KEY_CHANGED, NOT_TRUSTED"
     })
