@@ -705,7 +705,7 @@
     <profile>
       <id>system</id>
       <properties>
-        <part>lab,browser,postgresql,ssh,directories,programs,upgrade,crash</part>
+        <part>lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</part>
         <included.tags>${part}</included.tags>
         <excluded.tags/>
         <it.forks>2</it.forks>
@@ -727,8 +727,8 @@
                   <rules>
                     <requireProperty>
                       <property>part</property>
-                      <regex>((lab|browser|postgresql|ssh|directories|programs|upgrade|crash)(,|$))+</regex>
-                      <regexMessage>The part is '${part}', expected one or more of lab,browser,postgresql,ssh,directories,programs,upgrade,crash</regexMessage>
+                      <regex>((lab|browser|package|postgresql|ssh|directories|programs|upgrade|crash)(,|$))+</regex>
+                      <regexMessage>The part is '${part}', expected one or more of lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>

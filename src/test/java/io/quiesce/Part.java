@@ -10,6 +10,9 @@ public final class Part {
     public static final String LAB = "lab";
 
     public static final String BROWSER = "browser";
+    /** A browser on the unpacked Debian package. CI never leaves it out. */
+    public static final String PACKAGE = "package";
+
     public static final String POSTGRESQL = "postgresql";
 
     /** OpenSSH's own programs, floods of output, and peers that fall silent. */

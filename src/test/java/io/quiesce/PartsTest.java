@@ -30,6 +30,7 @@ class PartsTest {
     private static final List<String> SYSTEM = List.of(
             Part.LAB,
             Part.BROWSER,
+            Part.PACKAGE,
             Part.POSTGRESQL,
             Part.SSH,
             Part.DIRECTORIES,

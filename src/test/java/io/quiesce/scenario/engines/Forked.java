@@ -105,6 +105,11 @@ public final class Forked implements AutoCloseable {
     static Forked withOptions(Path directory, String name, List<String> options) {
         List<String> line = new ArrayList<>(List.of(Launch.java()));
         line.addAll(options);
+        return command(directory, name, line);
+    }
+
+    /** Starts a program that is Quiesce, or replaces itself with it. */
+    public static Forked command(Path directory, String name, List<String> line) {
         try {
             Path output = Files.createTempFile(directory, name + "-", ".log");
             ProcessBuilder builder = new ProcessBuilder(line);
