@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the {@link FindingCode#id}; null if an earlier release stored the finding.
  * @param values what the text was filled with, by name; empty if an earlier release stored the finding
  * @param noteOnBattery see {@link FindingCode#isNoteOnBattery}
+ * @param notChecked see {@link FindingCode#isNotChecked}
  */
 public record Finding(
         FindingSeverity severity,
@@ -26,7 +27,8 @@ public record Finding(
         @Nullable String kind,
         @Nullable String code,
         Map<String, List<String>> values,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noteOnBattery)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noteOnBattery,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notChecked)
         implements Comparable<Finding> {
 
     private static final int MAX_TEXT_LENGTH = 1000;
@@ -47,12 +49,13 @@ public record Finding(
                 null,
                 code.id(),
                 code.template().named(values),
-                code.isNoteOnBattery());
+                code.isNoteOnBattery(),
+                code.isNotChecked());
     }
 
     /** Returns a copy that is identified by this key instead of by its text. */
     public Finding ofKind(String word) {
-        return new Finding(severity, subject, text, word, code, values, noteOnBattery);
+        return new Finding(severity, subject, text, word, code, values, noteOnBattery, notChecked);
     }
 
     /** Whether this is more than a note during a power failure. A block always is. */

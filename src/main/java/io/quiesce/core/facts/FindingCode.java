@@ -25,6 +25,11 @@ public interface FindingCode {
         return false;
     }
 
+    /** Whether this code says that something could not be checked. Plans list such notes first, under "Not checked". */
+    default boolean isNotChecked() {
+        return false;
+    }
+
     /** Returns the stable id, such as {@code host.clock-skew}. */
     default String id() {
         return prefix() + "." + name().toLowerCase(Locale.ROOT).replace('_', '-');

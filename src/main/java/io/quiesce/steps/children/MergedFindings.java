@@ -149,7 +149,8 @@ final class MergedFindings {
                 finding.kind(),
                 finding.code(),
                 finding.values(),
-                finding.noteOnBattery());
+                finding.noteOnBattery(),
+                finding.notChecked());
     }
 
     static CheckResult about(String subject, CheckResult result) {
