@@ -101,6 +101,12 @@ class Clock(units.Units):
                 self.stop(node, service)
                 if parameters.get("how") == "killed":
                     self.entries(node)[service]["pidFileLeft"] = True
+        elif name == "scrub-proxy-left":
+            self.entries(node)[units.SCRUB_PROXY] = {"state": node_state.FAILED, "manager": node_state.definition(node)["init"], "pid": 0, "since": self.at}
+        elif name == "vpool-without-alba":
+            for service in list(self.entries(node)):
+                if service.startswith("ovs-albaproxy_") and node_state.matches(parameters.get("vpool"), service.split("_")[1]):
+                    del self.entries(node)[service]
         elif name == "dead-dependants":
             for service in units.LEFT_DEAD:
                 if self.state(node, service) == RUNNING:

@@ -43,7 +43,7 @@ class Domains:
 
     def autostart(self, at, is_mounted):
         """Starts the guests marked for autostart. At a boot libvirt tries once, before the vPools are mounted (field notes 4)."""
-        for domain in self.all:
+        for domain in self.known():
             if not domain["autostart"] or domain["state"] != OFF:
                 continue
             missing = next((path for vpool, path in disks(domain) if not is_mounted(vpool)), None)
@@ -86,8 +86,16 @@ class Domains:
         self.changed = True
         node_state.effect("vm started", domain["name"], self.node, at)
 
+    def is_transient(self, domain):
+        parameters = node_state.fault("transient-vm", self.node)
+        return parameters is not None and node_state.matches(parameters.get("vm"), domain["name"])
+
+    def known(self):
+        """libvirt knows a transient machine only while it is active."""
+        return [domain for domain in self.all if domain["state"] != OFF or not self.is_transient(domain)]
+
     def named(self, name):
-        for domain in self.all:
+        for domain in self.known():
             if name in (domain["name"], domain["uuid"]) or (domain["id"] is not None and name == str(domain["id"])):
                 return domain
         return None
@@ -95,7 +103,7 @@ class Domains:
     def ordered(self):
         """Returns the machines in order of id, followed by those without an id in order of name."""
         return sorted((d for d in self.all if d["id"] is not None), key=lambda d: d["id"]) + sorted(
-            (d for d in self.all if d["id"] is None), key=lambda d: d["name"])
+            (d for d in self.known() if d["id"] is None), key=lambda d: d["name"])
 
 
 def disks(domain):

@@ -11,6 +11,8 @@ from node_state import FAILED, RUNNING, STOPPED, WAITING
 from timeline import NEVER
 
 LIBVIRT = ("libvirt-bin", "libvirtd")
+# The framework names it after a random UUID (ovs/lib/generic.py).
+SCRUB_PROXY = "ovs-albaproxy_3b1f6c52-8e0d-4a77-9c41-5d2e7f90ab16_scrub"
 # Field notes 5.3, fw#1709: these stay inactive when the watcher has bounced.
 LEFT_DEAD = ("ovs-workers", "ovs-webapp-api")
 # "It might take a couple of minutes before the Volume Driver is up after a reboot" (field notes 0).
@@ -104,6 +106,8 @@ class Units(graph.Graph):
 
     def _held_down(self, node, name):
         """Returns the reason with which a fault keeps a service down, or None."""
+        if name == SCRUB_PROXY:
+            return inferred.WILL_NOT_START
         if not self.saved["faults"].get(node):
             return None
         refuses = self.parameters(node, "service-will-not-start")

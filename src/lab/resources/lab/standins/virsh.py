@@ -107,10 +107,12 @@ def domstate(domains, domain, name, options):
 
 
 def dominfo(domains, domain, name, options):
+    persistent = not domains.is_transient(domain)
     rows = [
         ("Id", "-" if domain["id"] is None else domain["id"]), ("Name", domain["name"]), ("UUID", domain["uuid"]), ("OS Type", "hvm"),
         ("State", domain["state"]), ("CPU(s)", domain["vcpus"]), ("CPU time", "3.4s"), ("Max memory", "%d KiB" % domain["memoryKiB"]),
-        ("Used memory", "%d KiB" % domain["memoryKiB"]), ("Persistent", "yes"), ("Autostart", "enable" if domain["autostart"] else "disable"),
+        ("Used memory", "%d KiB" % domain["memoryKiB"]), ("Persistent", "yes" if persistent else "no"),
+        ("Autostart", "enable" if persistent and domain["autostart"] else "disable"),
         ("Managed save", "yes" if domain["reason"] == SAVED else "no"), ("Security model", "none"), ("Security DOI", "0"),
     ]
     if domain["state"] == OFF:

@@ -61,6 +61,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Set<String> withoutLog = new HashSet<>();
     private final Set<String> holdersOfDisks = new HashSet<>();
 
+    private final Map<String, Map<String, String>> rewrites = new HashMap<>();
     private final Set<String> testFiles = new HashSet<>();
     private final Map<String, Runnable> afterReboot = new HashMap<>();
     private final Map<String, Instant> logsRestoredAt = new HashMap<>();
@@ -69,15 +70,15 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         super("ovs", clock, "ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1");
         List.of("db01", "web01").forEach(this::startWorkload);
         services = new ScriptedServices(this, masters);
-        on(".*section services .*", (node, line) -> prints(facts(node)));
+        on(".*section services .*", (node, line) -> printed(node, facts(node)));
         on(".*section mount .*", (node, line) -> prints(vpool(node)));
         on(".*section remove .*", (node, line) -> prints(removeTestFile(node, line, vpool(node))));
         on(".*\nstep truncate .*", this::probeVPool);
         on(".*section packages .*", (node, line) -> prints(versions()));
         on(".*section log .*", (node, line) -> prints(emptyLogs(line)));
-        on(".*\nclusters\n.*", (node, line) -> prints(arakoonConfiguration()));
-        on(".*section member .*", (node, line) -> prints(arakoonMembers(node)));
-        on(".*section list v list .*", (node, line) -> prints(guests(node)));
+        on(".*\nclusters\n.*", (node, line) -> printed(node, arakoonConfiguration()));
+        on(".*section member .*", (node, line) -> printed(node, arakoonMembers(node)));
+        on(".*section list v list .*", (node, line) -> printed(node, guests(node)));
         for (String guest : homesOfGuests.keySet()) {
             on(".*domain='?%s\\b.*v shutdown .*".formatted(guest), (node, line) -> askToStop(node, guest));
             on(".*domain='?%s\\b.*v destroy .*".formatted(guest), (node, line) -> destroy(guest));
@@ -87,6 +88,24 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
             on(".* python2.7 - %s .*".formatted(phase), (node, line) -> volumes(node, phase, line));
         }
         on(".* python2.7 - restart .*", (node, line) -> restartVolumes());
+    }
+
+    /** Replaces each match in the output of the node's probes. The replacement {@code $0} ends that. */
+    public synchronized void rewriteOutput(String node, String regex, String replacement) {
+        rewrites.computeIfAbsent(node, any -> new HashMap<>()).put(regex, replacement);
+    }
+
+    private CommandResult printed(String node, Framed sections) {
+        return printed(node, sections.text());
+    }
+
+    private synchronized CommandResult printed(String node, String output) {
+        String text = output;
+        for (Map.Entry<String, String> rewrite :
+                rewrites.getOrDefault(node, Map.of()).entrySet()) {
+            text = text.replaceAll(rewrite.getKey(), rewrite.getValue());
+        }
+        return prints(text.lines().toArray(String[]::new));
     }
 
     /** Removes all guests and volumes, and makes the extra nodes masters. */
@@ -221,8 +240,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 .part("root", "/dev/sda1 41153760 6201344 34952416 16% /")
                 .part("up", "86400.00 336960.00")
                 .part("daemon memcached", services.status(node, "memcached"))
-                .part("daemon nginx", services.status(node, "nginx"))
-                .part("daemon rabbitmq-server", services.status(node, "rabbitmq-server"));
+                .part("daemon nginx", services.status(node, "nginx"));
         return holdersOfDisks.contains(node)
                 ? facts.part("disks", "asd1").part("disk", "asd1\n/mnt/alba-asd/asd1 is a mountpoint")
                 : facts.part("disks", 2, "No such file or directory");
@@ -304,7 +322,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
             if (home.equals(node)) {
                 String state = runs(guest) ? "running" : "shut off";
                 sections.part("list", guest)
-                        .part("domain", "%s\nName: %s\nState: %s\nAutostart: disable".formatted(guest, guest, state));
+                        .part(
+                                "domain",
+                                "%s\nName: %s\nState: %s\nPersistent: yes\nAutostart: disable"
+                                        .formatted(guest, guest, state));
             }
         });
         return sections;
@@ -384,7 +405,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
             });
         }
         lines.add(Json.write(Map.of("end", lines.size())));
-        return prints(lines.toArray(String[]::new));
+        return printed(node, String.join("\n", lines));
     }
 
     private String address(String node) {

@@ -1,5 +1,5 @@
 """The volumedriver's python client, pretended (field notes 2.1 to 2.3): calls, exceptions and redirects of 5.4, and on nodes of
-era B the calls of 6.0. Texts that the notes only infer come from the stand-ins' one module for such."""
+era B the calls of 6.19. Texts that the notes only infer come from the stand-ins' one module for such."""
 import json as _json
 import os as _os
 import time as _time
@@ -162,7 +162,7 @@ class LocalStorageRouterClient:
 
     def server_revision(self):
         self._local()
-        return "branch: rel.5.4, revision: a4399f89" if not self._is_new() else "branch: rel.6.0, revision: 5bc02ade"
+        return "branch: rel.5.4, revision: a4399f89" if not self._is_new() else "branch: rel.6.19, revision: 5bc02ade"
 
     def list_volumes(self, *node):
         if node and not self._is_new():
@@ -301,6 +301,17 @@ def _is_volume_synced_up_to_tlog(self, volume, tlog):
     return self._at_owner("isVolumeSyncedUpToTLog", volume, lambda looked: not looked.is_uploading(volume, tlog))
 
 
+def _list_client_connections(self, node_id):
+    self._text("list_client_connections", node_id)
+    node = next(each["name"] for each in _node.cluster()["nodes"] if self._vpool + each["machineId"] == node_id)
+    client = _node.fault("edge-client", node)
+    if client is None:
+        return []
+    return [_Fields("client_info", {"object_id": volume, "ip": client.get("address", "192.0.2.80"), "port": 49152 + at})
+            for at, volume in enumerate(self.list_volumes(node_id))]
+
+
 if LocalStorageRouterClient._is_new():
+    LocalStorageRouterClient.list_client_connections = _list_client_connections
     LocalStorageRouterClient.schedule_backend_sync = _schedule_backend_sync
     LocalStorageRouterClient.is_volume_synced_up_to_tlog = _is_volume_synced_up_to_tlog

@@ -1,6 +1,7 @@
 package io.quiesce.core.command;
 
 import io.quiesce.core.basics.SecretMask;
+import java.util.Collection;
 
 /** A program answered in a form that we do not know. It is never read as "nothing" or "zero". */
 public final class Unreadable extends RuntimeException {
@@ -14,6 +15,11 @@ public final class Unreadable extends RuntimeException {
      */
     public Unreadable(String what, String line, String expected) {
         super("%s printed '%s', expected %s".formatted(what, excerpt(SecretMask.KNOWN.hide(line)), expected));
+    }
+
+    /** Joins the messages of several unreadable outputs. */
+    public Unreadable(Collection<String> messages) {
+        super(String.join("; ", messages));
     }
 
     private static String excerpt(String line) {

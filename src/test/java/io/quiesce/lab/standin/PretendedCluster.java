@@ -131,7 +131,7 @@ final class PretendedCluster {
     /** Returns a runner that runs the product's commands on this cluster. */
     CommandRunner runner() {
         return new ScriptedCommandRunner().when(".*").by((target, command) -> {
-            Answer answer = on(target.node(), command.line());
+            Answer answer = on(target.node(), command.line(), command.input());
             return new Exited(answer.code(), Output.of(answer.out()), Output.of(answer.err()));
         });
     }

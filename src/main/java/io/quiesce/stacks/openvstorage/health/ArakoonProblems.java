@@ -7,9 +7,11 @@ import io.quiesce.stacks.openvstorage.arakoon.ArakoonCluster;
 import io.quiesce.stacks.openvstorage.arakoon.ArakoonMember;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.MemberState;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges the Arakoon clusters: each has a master, and every member sees it. */
 final class ArakoonProblems {
@@ -22,7 +24,7 @@ final class ArakoonProblems {
                 ArakoonCensus.count(answers.cluster(), answers.readings(), answers.byNode(NodeAnswers::arakoon))) {
             Subject subject = new Subject(SubjectKind.ARAKOON, arakoon.name());
             if (arakoon.master().isEmpty()) {
-                problems.add(leaderless(answers.cluster().name(), subject, arakoon));
+                problems.add(leaderless(answers, subject, arakoon));
             } else {
                 String master = arakoon.master().get();
                 arakoon.unhealthyMembers()
@@ -39,11 +41,26 @@ final class ArakoonProblems {
                 .anyMatch(target -> target.node().equals(member.node()));
     }
 
-    private static Problem leaderless(String cluster, Subject subject, ArakoonCluster arakoon) {
+    private static Problem leaderless(ClusterAnswers answers, Subject subject, ArakoonCluster arakoon) {
         String troubles =
                 arakoon.unhealthyMembers().map(ArakoonMember::troubleSentence).collect(Collectors.joining("; "));
+        String cluster = answers.cluster().name();
+        if (arakoon.unhealthyMembers().anyMatch(member -> isUnreadable(answers, member))) {
+            return Problem.unknown(cluster, subject, "not known: " + troubles, "led by a master");
+        }
         return fault(cluster, subject, "without a master: " + troubles, "led by a master")
                 .withMayPass(true);
+    }
+
+    private static boolean isUnreadable(ClusterAnswers answers, ArakoonMember member) {
+        return member.state()
+                        .filter(state -> state.standing() == MemberState.PaxosStanding.UNREADABLE)
+                        .isPresent()
+                || Stream.of(
+                                NodeReadings.unreadable(answers.readings()),
+                                NodeReadings.unreadable(answers.byNode(NodeAnswers::arakoon)))
+                        .flatMap(nodes -> nodes.keySet().stream())
+                        .anyMatch(node -> node.node().equals(member.node()));
     }
 
     private static Problem outOfStep(ArakoonMember member, Subject subject, String master) {

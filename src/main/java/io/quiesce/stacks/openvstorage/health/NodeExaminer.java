@@ -22,6 +22,8 @@ import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.OutputLines;
+import io.quiesce.stacks.openvstorage.node.UnreadableProbes;
 import io.quiesce.stacks.openvstorage.rabbitmq.Queues;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
@@ -62,6 +64,9 @@ public final class NodeExaminer {
               done
             fi
             """;
+
+    /** A node whose disks cannot be read may hold some, and none of them is known to be mounted. */
+    private static final Map<String, MountStatus> UNKNOWN_DISKS = Map.of("*", MountStatus.UNKNOWN);
 
     private final CommandRunner runner;
     private final Clock clock;
@@ -122,6 +127,7 @@ public final class NodeExaminer {
 
     private Reading<NodeBasics> withMounts(Target target, List<VPool> vpools, NodeBasics basics) {
         Map<String, MountStatus> mounts = new TreeMap<>();
+        UnreadableProbes probes = new UnreadableProbes();
         for (VPool vpool : vpools) {
             String script = Sections.PRELUDE + "section mount "
                     + CommandLine.of("timeout", "-s", "KILL", "10", "mountpoint", vpool.mount()) + "\n" + Sections.END;
@@ -130,14 +136,17 @@ public final class NodeExaminer {
             if (result instanceof TimedOut) {
                 mounts.put(vpool.name(), MountStatus.STALE);
             } else if (result instanceof Exited exited) {
-                Section mount = Sections.read(WHAT, exited).get(WHAT, "mount");
-                mounts.put(vpool.name(), NodeProbe.mount(mount));
+                Optional<MountStatus> mount = probes.read(
+                        vpool.mount(),
+                        () -> NodeProbe.mount(Sections.read(WHAT, exited).get(WHAT, "mount")));
+                mounts.put(vpool.name(), mount.orElse(MountStatus.UNKNOWN));
             } else {
                 return new Reading.NotRead<>(Reading.endingText(result), result);
             }
         }
         NodeFacts facts = basics.facts();
-        return new Read<>(new NodeBasics(facts.with(mounts, facts.framework()), basics.daemons(), basics.disks()));
+        return new Read<>(
+                new NodeBasics(facts.with(mounts, facts.framework(), probes), basics.daemons(), basics.disks()));
     }
 
     static String script() {
@@ -146,7 +155,12 @@ public final class NodeExaminer {
 
     private static NodeBasics parse(Exited exited, Instant before, Instant after) {
         Sections sections = Sections.read(WHAT, exited);
-        return new NodeBasics(NodeProbe.facts(exited, before, after), Daemons.read(sections, exited), disks(sections));
+        NodeFacts facts = NodeProbe.facts(exited, before, after);
+        UnreadableProbes probes = new UnreadableProbes();
+        Map<String, MountStatus> disks =
+                probes.read(NodeBasics.DISKS, () -> disks(sections)).orElse(UNKNOWN_DISKS);
+        return new NodeBasics(
+                facts.with(facts.vpools(), facts.framework(), probes), Daemons.read(sections, exited), disks);
     }
 
     /** A missing directory means that the node has no ALBA disks. Any other failure of {@code ls} throws. */
@@ -157,7 +171,10 @@ public final class NodeExaminer {
         }
         Map<String, MountStatus> disks = new TreeMap<>();
         for (Section disk : sections.every("disk")) {
-            disks.put(disk.lines().get(0), NodeProbe.mount(disk));
+            // the script takes a warning of ls for the name of a disk
+            if (!OutputLines.isNoise(disk.firstLine())) {
+                disks.put(disk.lines().get(0), NodeProbe.mount(disk));
+            }
         }
         return disks;
     }

@@ -8,6 +8,7 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.ReleaseEra;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public final class NodeProblems {
             if (ofNode == null) {
                 problems.add(unknown(target.node(), Subject.NODE, "not looked at", "an answer"));
             } else if (ofNode.basics() instanceof NotRead<NodeBasics> failed) {
-                problems.add(unknown(target.node(), Subject.NODE, "silent: " + failed.why(), "an answer"));
+                String state = NodeReadings.isUnreadable(failed) ? "unreadable: " : "silent: ";
+                problems.add(unknown(target.node(), Subject.NODE, state + failed.why(), "an answer"));
             } else {
                 NodeBasics basics = ofNode.basics().orElseThrow();
                 problems.addAll(new NodeProblems(target.node()).judge(basics));
@@ -52,8 +54,13 @@ public final class NodeProblems {
     private List<Problem> judge(NodeBasics basics) {
         checkRole(basics.facts());
         checkRelease(basics.facts());
-        checkClock(basics.facts().skew());
-        checkRootDisk(basics.facts().rootFreePercent());
+        basics.facts().skew().ifPresent(this::checkClock);
+        basics.facts().rootFreePercent().ifPresent(this::checkRootDisk);
+        basics.facts()
+                .unreadable()
+                .values()
+                .forEach(why ->
+                        problems.add(unknown(node, Subject.NODE, "not fully checked: " + why, "a readable answer")));
         new TreeMap<>(basics.disks()).forEach(this::checkAlbaDisk);
         return problems;
     }
@@ -90,7 +97,7 @@ public final class NodeProblems {
     }
 
     private void checkAlbaDisk(String disk, MountStatus mount) {
-        if (mount != MountStatus.MOUNTED) {
+        if (mount != MountStatus.MOUNTED && mount != MountStatus.UNKNOWN) {
             String state = mount == MountStatus.STALE ? "not answering" : "not mounted";
             problems.add(fault(node, new Subject(SubjectKind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
         }

@@ -25,8 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Judges the services that are expected on each node. {@link RabbitProblems} judges RabbitMQ; its service status is used
- * here only if its cluster status could not be read.
+ * Judges the services that are expected on each node. {@link RabbitProblems} judges RabbitMQ.
  */
 public final class ServiceProblems {
 
@@ -100,8 +99,7 @@ public final class ServiceProblems {
     }
 
     private Optional<Problem> problemOfDaemon(String name) {
-        if (name.equals(NodeFacts.RABBITMQ_SERVICE)
-                && answers.rabbitState(target).isPresent()) {
+        if (name.equals(NodeFacts.RABBITMQ_SERVICE)) {
             return Optional.empty();
         }
         Subject subject = Subject.service(name);

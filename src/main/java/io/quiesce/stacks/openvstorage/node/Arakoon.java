@@ -56,6 +56,7 @@ public final class Arakoon {
                 0*|137*|*'error: exception'*) printf '%s\\n' "$said"; return $code ;;
               esac
               said=$(timeout -s KILL 10 arakoon --who-master -config "$2" 2>&1); code=$?
+              [ $code != 0 ] || said=$(printf '%s\\n' "$said" | awk '/^[A-Za-z0-9][^ ]*$/ {name = $0} END {print name}')
               [ $code != 0 ] || { [ "$said" = "$1" ] && said="master $said" || said="follows $said"; }
               printf '%s\\n' "$said"; return $code
             }

@@ -20,6 +20,9 @@ public final class Daemons {
 
     public static final List<String> NAMES = List.of("memcached", "nginx", "rabbitmq-server");
 
+    /** The service status of RabbitMQ would only repeat its cluster status. */
+    private static final List<String> PROBED = List.of("memcached", "nginx");
+
     private static final int SECONDS = 20;
 
     private Daemons() {}
@@ -27,7 +30,7 @@ public final class Daemons {
     /** One section each; the command is the same for upstart, System V and systemd. */
     public static String script() {
         StringBuilder script = new StringBuilder("SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\n");
-        NAMES.forEach(name -> script.append("section daemon " + statusCommand(name) + "\n"));
+        PROBED.forEach(name -> script.append("section daemon " + statusCommand(name) + "\n"));
         return script.toString();
     }
 
@@ -38,12 +41,12 @@ public final class Daemons {
     /** Returns the status of each daemon by name. An unparsable status does not affect the others. */
     public static Map<String, Reading<ServiceStatus>> read(Sections sections, Exited exited) {
         List<Section> answers = sections.every("daemon");
-        if (answers.size() != NAMES.size()) {
-            throw new Unreadable("service … status", answers.toString(), NAMES.size() + " answers");
+        if (answers.size() != PROBED.size()) {
+            throw new Unreadable("service … status", answers.toString(), PROBED.size() + " answers");
         }
         Map<String, Reading<ServiceStatus>> daemons = new TreeMap<>();
-        for (int i = 0; i < NAMES.size(); i++) {
-            daemons.put(NAMES.get(i), status(NAMES.get(i), answers.get(i), exited));
+        for (int i = 0; i < PROBED.size(); i++) {
+            daemons.put(PROBED.get(i), status(PROBED.get(i), answers.get(i), exited));
         }
         return daemons;
     }

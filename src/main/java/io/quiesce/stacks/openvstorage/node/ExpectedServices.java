@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * Lists the services that must run on a node, installed or not. A check of the installed units alone would overlook a
  * missing unit. The services of each role are from ovs/lib/setup.py of openvstorage/framework. Pure.
  *
- * <p>Every vPool is expected to have an ALBA proxy. A vPool that is not stored in ALBA has none, so a person must
- * accept the reported problem.
+ * <p>An ALBA proxy is expected only where it is installed, because a vPool on S3, Swift or Ceph has none.
  */
 public final class ExpectedServices {
 
@@ -44,7 +43,7 @@ public final class ExpectedServices {
             NodeFacts facts, Collection<String> vpools, Set<String> backends, Framework framework) {
         Set<String> expected = new TreeSet<>();
         facts.role().ifPresent(role -> expected.addAll(ofRole(facts, role, backends, framework)));
-        servedVPools(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(facts, vpool, vpools)));
+        servedVPools(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(vpool)));
         facts.services().stream()
                 .map(ServiceUnit::name)
                 .filter(ExpectedServices::mustRunIfInstalled)
@@ -112,14 +111,8 @@ public final class ExpectedServices {
         };
     }
 
-    private static List<String> ofVPool(NodeFacts facts, String vpool, Collection<String> vpools) {
-        List<String> expected =
-                new ArrayList<>(List.of("ovs-watcher-volumedriver", "ovs-volumedriver_" + vpool, "ovs-dtl_" + vpool));
-        boolean hasProxy = facts.services().stream().anyMatch(unit -> isProxyOf(unit.name(), vpool, vpools));
-        if (!hasProxy) {
-            expected.add("ovs-albaproxy_" + vpool + (facts.era() == ReleaseEra.CONFIG_STORE ? "_0" : ""));
-        }
-        return expected;
+    private static List<String> ofVPool(String vpool) {
+        return List.of("ovs-watcher-volumedriver", "ovs-volumedriver_" + vpool, "ovs-dtl_" + vpool);
     }
 
     /** Returns the vPools with any unit or a mount on the node. One missing unit therefore cannot hide a vPool. */
@@ -131,7 +124,7 @@ public final class ExpectedServices {
                             || unit.name().equals("ovs-dtl_" + vpool)
                             || isProxyOf(unit.name(), vpool, vpools));
             MountStatus mount = facts.vpools().getOrDefault(vpool, MountStatus.NOT_MOUNTED);
-            if (hasUnit || mount != MountStatus.NOT_MOUNTED) {
+            if (hasUnit || mount == MountStatus.MOUNTED || mount == MountStatus.STALE) {
                 served.add(vpool);
             }
         }

@@ -2,16 +2,18 @@ package io.quiesce.stacks.openvstorage.node;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.command.Unreadable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -85,9 +87,10 @@ public final class FrameworkProbe {
             return node;
         }
         Command command = Command.read("framework-look", script(node), DEADLINE);
-        Reading<Framework> reading = Reading.readable(() -> Reading.of(
-                runner.run(target, command), exited -> new Reading.Read<>(read(Sections.read(WHAT, exited)))));
-        return node.with(node.vpools(), reading.asOptional().orElse(Framework.UNKNOWN));
+        UnreadableProbes probes = new UnreadableProbes();
+        Framework framework =
+                runner.run(target, command) instanceof Exited exited ? read(exited, node, probes) : Framework.UNKNOWN;
+        return node.with(node.vpools(), framework, probes);
     }
 
     static String script(NodeFacts node) {
@@ -103,40 +106,57 @@ public final class FrameworkProbe {
                 + Sections.END;
     }
 
-    static Framework read(Sections sections) {
+    /** Returns why the node's list of the members of this Arakoon cluster was not understood, if it was not. */
+    public static Optional<String> whyUnreadable(NodeFacts node, String cluster) {
+        return Optional.ofNullable(node.unreadable()
+                .getOrDefault(Arakoon.UNIT + cluster, node.unreadable().get(WHAT)));
+    }
+
+    private static Framework read(Exited exited, NodeFacts node, UnreadableProbes probes) {
+        Sections sections = probes.read(WHAT, () -> Sections.read(WHAT, exited)).orElse(new Sections(List.of()));
         Map<String, List<ArakoonPeer>> clusters = new TreeMap<>();
         for (Section cluster : sections.every("cluster")) {
-            List<ArakoonPeer> peers = cluster.ok() ? peers(cluster.lines()) : List.of();
-            if (!peers.isEmpty()) {
-                clusters.put(cluster.lines().get(0), peers);
+            String name = cluster.firstLine();
+            if (cluster.ok() && OutputLines.withoutNoise(cluster.lines()).size() > 1) {
+                // a cluster without a member here is not this node's concern
+                UnreadableProbes complaints = node.arakoonClusters().contains(name) ? probes : new UnreadableProbes();
+                complaints
+                        .read(Arakoon.UNIT + name, () -> peers(name, cluster.lines()))
+                        .ifPresent(peers -> clusters.put(name, peers));
             }
         }
         Set<String> outside = new TreeSet<>();
         for (String program : Daemons.NAMES) {
             sections.find(program)
-                    .filter(section -> section.firstLine().equals("false"))
+                    .filter(section -> section.lines().contains("false"))
                     .ifPresent(section -> outside.add(program));
         }
         return new Framework(clusters, outside);
     }
 
     /** Parses an ini file. The section {@code global} names the members, and each member has a section of its own. */
-    private static List<ArakoonPeer> peers(List<String> lines) {
+    private static List<ArakoonPeer> peers(String cluster, List<String> lines) {
         Map<String, String> settings = new TreeMap<>();
         String part = "";
-        for (String line : lines) {
-            Matcher setting = SETTING.matcher(line.strip());
+        for (String printed : lines) {
+            String line = printed.replaceFirst("\\s[#;].*", "").strip();
+            Matcher setting = SETTING.matcher(line);
             if (line.startsWith("[")) {
-                part = line.strip().replaceAll("[\\[\\]]", "");
+                part = line.replaceAll("[\\[\\]]", "");
             } else if (setting.matches()) {
                 settings.put(part + "/" + setting.group(1), setting.group(2));
             }
         }
         List<ArakoonPeer> peers = new ArrayList<>();
-        for (String id : settings.getOrDefault("global/cluster", "").split("\\s*,\\s*", -1)) {
-            if (!id.isBlank()) {
-                peers.add(new ArakoonPeer(id.strip(), settings.getOrDefault(id.strip() + "/ip", "")));
+        String members = settings.getOrDefault("global/cluster", "");
+        for (String id : members.split("\\s*,\\s*", -1)) {
+            if (!id.matches("[\\w.-]+")) {
+                throw new Unreadable(
+                        "the configuration of the Arakoon cluster " + cluster,
+                        members.isEmpty() ? lines.get(1) : members,
+                        "'cluster =' with the names of all members");
             }
+            peers.add(new ArakoonPeer(id, settings.getOrDefault(id + "/ip", "")));
         }
         return peers;
     }

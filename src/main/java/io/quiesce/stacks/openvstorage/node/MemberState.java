@@ -1,7 +1,10 @@
 package io.quiesce.stacks.openvstorage.node;
 
 import io.quiesce.core.command.Section;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The state that a member of an Arakoon cluster reports.
@@ -22,8 +25,10 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         CATCHES_UP,
         /** The members elect a master, or too few of them are there. */
         SEEKS_A_MASTER,
-        /** The member gave no answer, or reported an unknown state. */
-        UNKNOWN
+        /** The member gave no answer. */
+        UNKNOWN,
+        /** The member answered, but not with one known state. */
+        UNREADABLE
     }
 
     private static final Set<String> SEEKING = Set.of(
@@ -41,21 +46,26 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
     private static final String MASTER_PREFIX = "master ";
     private static final String FOLLOWER_PREFIX = "follows ";
 
+    private static final Pattern STATE = Pattern.compile("((?:master|follows) \\S+)|([A-Z][a-z]+_[a-z_]+)(?:\\s.*)?");
+
     /** Parses the answer to {@code --node-state}, or to the fallback {@code --who-master}. */
     static MemberState of(Section answer) {
         String text = answer.text().strip();
         if (!answer.ok()) {
             return new MemberState(PaxosStanding.UNKNOWN, true, failure(answer, text));
         }
-        // use the last line, because a library may have printed warnings first
-        String line = text.substring(text.lastIndexOf('\n') + 1);
+        Optional<Matcher> state = OutputLines.only(answer, STATE);
+        if (state.isEmpty()) {
+            return new MemberState(PaxosStanding.UNREADABLE, true, text.isEmpty() ? "no word" : text);
+        }
+        String line = state.get().group(state.get().group(1) == null ? 2 : 1);
         if (line.startsWith(MASTER_PREFIX)) {
             return new MemberState(PaxosStanding.LEADS, false, line.substring(MASTER_PREFIX.length()));
         }
         if (line.startsWith(FOLLOWER_PREFIX)) {
             return new MemberState(PaxosStanding.FOLLOWS, false, line.substring(FOLLOWER_PREFIX.length()));
         }
-        return new MemberState(standing(line), true, line.isEmpty() ? "no word" : line);
+        return new MemberState(standing(line), true, line);
     }
 
     /** Says why the {@code arakoon} command failed. */
@@ -74,7 +84,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
             case "Stable_master" -> PaxosStanding.LEADS;
             case "Slave_steady_state" -> PaxosStanding.FOLLOWS;
             case "Slave_discovered_other_master" -> PaxosStanding.CATCHES_UP;
-            default -> SEEKING.contains(word) ? PaxosStanding.SEEKS_A_MASTER : PaxosStanding.UNKNOWN;
+            default -> SEEKING.contains(word) ? PaxosStanding.SEEKS_A_MASTER : PaxosStanding.UNREADABLE;
         };
     }
 
@@ -99,7 +109,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
             case FOLLOWS -> "follows";
             case CATCHES_UP -> "still catches up with the master (" + said + ")";
             case SEEKS_A_MASTER -> "seeks a master (" + said + ")";
-            case UNKNOWN -> "does not say how it is: " + said;
+            case UNKNOWN, UNREADABLE -> "does not say how it is: " + said;
         };
     }
 }

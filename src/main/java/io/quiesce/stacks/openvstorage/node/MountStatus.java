@@ -5,5 +5,7 @@ public enum MountStatus {
     MOUNTED,
     NOT_MOUNTED,
     /** The FUSE process behind the mount is dead: the probe hung, or the transport endpoint is not connected. */
-    STALE
+    STALE,
+    /** The probe was unreadable; {@link NodeFacts#unreadable} says why. */
+    UNKNOWN
 }

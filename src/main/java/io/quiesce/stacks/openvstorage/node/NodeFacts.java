@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The identity and state of one node, as the node itself just reported them.
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param vpools for each vPool asked for, whether it is mounted
  * @param up how long ago it booted; empty if the uptime could not be read
  * @param framework the configuration, if the node is a master and was asked for it
+ * @param unreadable why a fact is missing, by probe. Such a fact holds up only the decisions that need it
  */
 public record NodeFacts(
         Optional<String> machineId,
@@ -30,11 +32,12 @@ public record NodeFacts(
         Optional<Role> role,
         String roleSource,
         List<ServiceUnit> services,
-        Duration skew,
-        int rootFreePercent,
+        Optional<Duration> skew,
+        Optional<Integer> rootFreePercent,
         Map<String, MountStatus> vpools,
         Optional<Duration> up,
-        Framework framework) {
+        Framework framework,
+        Map<String, String> unreadable) {
 
     /** Below this much free space on the root file system an operator is told. */
     public static final int ROOT_FREE_PERCENT = 10;
@@ -46,9 +49,7 @@ public record NodeFacts(
     public NodeFacts {
         services = List.copyOf(services);
         vpools = Map.copyOf(vpools);
-        if (rootFreePercent < 0 || rootFreePercent > 100) {
-            throw new IllegalArgumentException("free space is " + rootFreePercent + "%, expected 0 to 100");
-        }
+        unreadable = Map.copyOf(unreadable);
     }
 
     public enum Init {
@@ -56,7 +57,9 @@ public record NodeFacts(
         SYSTEMD
     }
 
-    public NodeFacts with(Map<String, MountStatus> mounts, Framework configuration) {
+    public NodeFacts with(Map<String, MountStatus> mounts, Framework configuration, UnreadableProbes more) {
+        Map<String, String> reasons = new TreeMap<>(unreadable);
+        reasons.putAll(more.reasons());
         return new NodeFacts(
                 machineId,
                 osId,
@@ -70,7 +73,8 @@ public record NodeFacts(
                 rootFreePercent,
                 mounts,
                 up,
-                configuration);
+                configuration,
+                reasons);
     }
 
     public boolean hasRole(Role wanted) {

@@ -40,10 +40,16 @@ public final class NodeProbe {
     private static final Set<String> OPEN_VSWITCH =
             Set.of("ovs-vswitchd", "ovsdb-server", "ovs-ctl", "ovs-record-hostname", "ovs-delete-transient-ports");
 
-    private static final Pattern SERVICE = Pattern.compile("([^|\\s]+)\\|([a-z]+(?:[/-][a-z-]+)?)\\|(\\d*)");
+    private static final Pattern SERVICE =
+            Pattern.compile("([^|\\s]+)\\|([a-z]+(?:[/-][a-z-]+)?)\\|(\\d{0,18})(?:[|\\s].*)?");
+    private static final Pattern MAY_BE_SERVICE = Pattern.compile("(ovs|alba|asd)-.*|\\S*\\|.*");
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern INIT = Pattern.compile("init|systemd");
+    private static final Pattern NODE_TYPE = Pattern.compile("\"?([A-Z]+)\"?");
     private static final Pattern DATE = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(?:\\.?%?N?)");
     private static final Pattern UPTIME = Pattern.compile("(\\d{1,12})\\.\\d+ .*");
-    private static final Pattern DF = Pattern.compile("\\S.*\\s(\\d+)\\s+(\\d+)\\s+(-?\\d+)\\s+(\\d+)%\\s+/");
+    private static final Pattern DF =
+            Pattern.compile("\\S.*\\s(\\d+)\\s+(\\d+)\\s+(-?\\d+)\\s+(\\d{1,3})%\\s+/(?:\\s.*)?");
 
     /**
      * Lists the units and their states, with systemd or upstart. It calls systemctl once for all states and once for
@@ -105,7 +111,7 @@ public final class NodeProbe {
         this.clock = clock;
     }
 
-    /** @throws Unreadable if an answer has a form that we do not know, for example an unknown init system */
+    /** @throws Unreadable if the init system, the units or the role cannot be read; it names every unreadable probe */
     public Reading<NodeFacts> read(Target target) {
         Instant before = clock.instant();
         CommandResult result = runner.run(target, Command.read("node-look", SCRIPT + Sections.END, DEADLINE));
@@ -115,34 +121,43 @@ public final class NodeProbe {
 
     public static NodeFacts facts(Exited exited, Instant before, Instant after) {
         Sections sections = Sections.read(WHAT, exited);
-        Optional<String> osId = firstLine(sections.get(WHAT, "os-id"));
-        Optional<String> ovsId = firstLine(sections.get(WHAT, "id"));
-        Init init = init(sections.get(WHAT, "init"));
-        List<ServiceUnit> services = services(sections.get(WHAT, "services"));
-        ReleaseEra era = era(sections, services);
-        RoleRead role = role(sections, services);
+        Optional<String> osId = firstWord(sections.get(WHAT, "os-id"));
+        Optional<String> ovsId = firstWord(sections.get(WHAT, "id"));
+        UnreadableProbes probes = new UnreadableProbes();
+        Optional<Init> init = probes.read("init", () -> init(sections.get(WHAT, "init")));
+        Optional<List<ServiceUnit>> services = probes.read("services", () -> services(sections.get(WHAT, "services")));
+        Optional<RoleRead> role = probes.read("role", () -> role(sections, services.orElse(List.of())));
+        Optional<Duration> skew = probes.read("clock", () -> skew(sections.get(WHAT, "clock"), before, after));
+        Optional<Integer> rootFree = probes.read("root", () -> rootFreePercent(sections.get(WHAT, "root")));
+        if (init.isEmpty() || services.isEmpty() || role.isEmpty()) {
+            throw new Unreadable(probes.reasons().values());
+        }
         return new NodeFacts(
                 ovsId.or(() -> osId),
                 osId,
-                firstLine(sections.get(WHAT, "hostname")).orElse(""),
-                init,
-                era,
-                role.role(),
-                role.source(),
-                services,
-                skew(sections.get(WHAT, "clock"), before, after),
-                rootFreePercent(sections.get(WHAT, "root")),
+                firstWord(sections.get(WHAT, "hostname")).orElse(""),
+                init.get(),
+                era(sections, services.get()),
+                role.get().role(),
+                role.get().source(),
+                services.get(),
+                skew,
+                rootFree,
                 Map.of(),
                 uptime(sections.get(WHAT, "up")),
-                Framework.UNKNOWN);
+                Framework.UNKNOWN,
+                probes.reasons());
     }
 
-    public static Optional<String> firstLine(Section section) {
-        return section.ok() && !section.firstLine().isEmpty() ? Optional.of(section.firstLine()) : Optional.empty();
+    /** Returns the first line that is a single word, as an id or a host name is. */
+    public static Optional<String> firstWord(Section section) {
+        return OutputLines.withoutNoise(section.lines()).stream()
+                .filter(line -> section.ok() && WORD.matcher(line).matches())
+                .findFirst();
     }
 
     private static Init init(Section section) {
-        return switch (section.firstLine()) {
+        return switch (OutputLines.only(section, INIT).map(Matcher::group).orElse("")) {
             case "systemd" -> Init.SYSTEMD;
             case "init" -> Init.UPSTART;
             default -> throw new Unreadable("/proc/1/comm", section.text(), "'init' (upstart) or 'systemd'");
@@ -154,12 +169,16 @@ public final class NodeProbe {
             throw new Unreadable("the list of units", section.text(), "a list, but it ended with " + section.code());
         }
         List<ServiceUnit> services = new ArrayList<>();
-        for (String line : section.lines()) {
-            Matcher matcher = SERVICE.matcher(line.strip());
+        List<String> lines = OutputLines.withoutNoise(section.lines());
+        List<String> rows =
+                lines.stream().filter(MAY_BE_SERVICE.asMatchPredicate()).toList();
+        // a message beside the rows is harmless, but one in their place is no empty list
+        for (String line : rows.isEmpty() ? lines : rows) {
+            Matcher matcher = SERVICE.matcher(line);
             if (!matcher.matches()) {
                 throw new Unreadable("the list of units", line, "name|state|pid");
             }
-            if (!OPEN_VSWITCH.contains(matcher.group(1))) {
+            if (!OPEN_VSWITCH.contains(matcher.group(1)) && !ServiceUnit.isTemporary(matcher.group(1))) {
                 String pid = matcher.group(3);
                 services.add(
                         new ServiceUnit(matcher.group(1), matcher.group(2), pid.isEmpty() ? 0 : Long.parseLong(pid)));
@@ -187,9 +206,11 @@ public final class NodeProbe {
 
     private static RoleRead role(Sections sections, List<ServiceUnit> services) {
         Optional<Section> type = sections.find("type").filter(Section::ok);
-        if (type.isPresent() && !type.get().lines().isEmpty()) {
-            List<String> lines = type.get().lines();
-            return roleOfType(lines.get(lines.size() - 1).strip().replace("\"", ""), "the configuration store");
+        if (type.isPresent() && !OutputLines.withoutNoise(type.get().lines()).isEmpty()) {
+            String word = OutputLines.only(type.get(), NODE_TYPE)
+                    .map(found -> found.group(1))
+                    .orElse(type.get().text());
+            return roleOfType(word, "the configuration store");
         }
         Section files = sections.get(WHAT, "files");
         if (files.ok() && sections.find("type").isEmpty()) {
@@ -218,7 +239,8 @@ public final class NodeProbe {
     }
 
     private static String nodeType(Section files) {
-        JsonNode settings = Json.parse(files.text())
+        String text = String.join("\n", OutputLines.withoutNoise(files.lines()));
+        JsonNode settings = Json.parse(text.substring(Math.max(0, text.indexOf('{'))))
                 .orElseThrow(() -> new Unreadable("ovs.json", files.text(), "JSON with core.nodetype"));
         return settings.path("core").path("nodetype").asText();
     }
@@ -230,10 +252,8 @@ public final class NodeProbe {
 
     private static Duration skew(Section section, Instant before, Instant after) {
         // BusyBox's date does not support %N
-        Matcher date = DATE.matcher(section.firstLine());
-        if (!section.ok() || !date.matches()) {
-            throw new Unreadable("date +%s.%N", section.text(), "seconds and nanoseconds");
-        }
+        Matcher date = OutputLines.only(section, DATE)
+                .orElseThrow(() -> new Unreadable("date +%s.%N", section.text(), "seconds and nanoseconds"));
         Instant theirs = Instant.EPOCH.plus(Duration.parse("PT" + date.group(1) + "S"));
         if (theirs.isBefore(before)) {
             return Duration.between(theirs, before);
@@ -266,9 +286,6 @@ public final class NodeProbe {
     }
 
     public static Optional<Duration> uptime(Section section) {
-        Matcher uptime = UPTIME.matcher(section.firstLine());
-        return section.ok() && uptime.matches()
-                ? Optional.of(Duration.ofSeconds(Long.parseLong(uptime.group(1))))
-                : Optional.empty();
+        return OutputLines.only(section, UPTIME).map(uptime -> Duration.ofSeconds(Long.parseLong(uptime.group(1))));
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.node;
 
+import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
@@ -34,5 +35,17 @@ public final class NodeReadings {
             }
         });
         return reasons;
+    }
+
+    /** Whether the node ran the command, and its answer is of no use. Unlike silence, that does not pass by waiting. */
+    public static boolean isUnreadable(Reading<?> reading) {
+        return reading instanceof NotRead<?> failed && failed.result() instanceof Exited;
+    }
+
+    /** Returns those {@link #failures} that are {@linkplain #isUnreadable unreadable}. */
+    public static <T> Map<Target, String> unreadable(Map<Target, Reading<T>> readings) {
+        Map<Target, Reading<T>> unreadable = new TreeMap<>(readings);
+        unreadable.values().removeIf(reading -> !isUnreadable(reading));
+        return failures(unreadable);
     }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.node;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A unit of systemd or a job of upstart.
@@ -14,6 +15,16 @@ public record ServiceUnit(String name, String state, long pid) {
     /** In {@code start/spawned} and {@code start/post-start}, upstart has made the process and is still starting it. */
     private static final Set<String> RUNNING =
             Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
+
+    private static final Pattern SCRUB_PROXY = Pattern.compile("ovs-albaproxy_.+_scrub(_\\d+)?");
+
+    /**
+     * Whether the framework installs this unit only for one scrub job (ovs/lib/generic.py and its later scrubber). A
+     * failed job leaves the unit behind.
+     */
+    public static boolean isTemporary(String name) {
+        return SCRUB_PROXY.matcher(name).matches();
+    }
 
     public boolean running() {
         return RUNNING.contains(state);

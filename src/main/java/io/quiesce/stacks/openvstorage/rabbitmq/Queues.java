@@ -11,6 +11,7 @@ import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.openvstorage.node.OutputLines;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -109,7 +110,9 @@ public final class Queues {
         List<String> columns = List.of("name", "messages");
         for (String line : out.lines().toList()) {
             List<String> cells = cells(line);
-            if (line.isBlank() || FRAME.matcher(line.strip()).matches()) {
+            if (line.isBlank()
+                    || (line.indexOf('\t') < 0 && OutputLines.isNoise(line))
+                    || FRAME.matcher(line.strip()).matches()) {
                 continue;
             }
             if (cells.contains("name") && cells.contains("messages")) {

@@ -23,6 +23,10 @@ final class RabbitJsonDialect {
         if (!status.has("running_nodes") || (!status.has("disk_nodes") && !status.has("nodes"))) {
             throw new Unreadable(WHAT, text, "JSON with running_nodes, and with disk_nodes or nodes");
         }
+        JsonNode split = status.path("partitions");
+        if (!split.isObject() && !(split.isArray() && split.isEmpty())) {
+            throw new Unreadable(WHAT, text, "JSON with the partitions of each node");
+        }
         Set<String> nodes = names(status.path("disk_nodes"));
         nodes.addAll(names(status.path("ram_nodes")));
         // 3.7 has the members in one object, by their kind
@@ -31,7 +35,7 @@ final class RabbitJsonDialect {
         Set<String> silent = new TreeSet<>(running);
         silent.removeIf(node -> !isSilent(status, node));
         Map<String, Set<String>> partitions = new TreeMap<>();
-        status.path("partitions").properties().forEach(node -> partitions.put(node.getKey(), names(node.getValue())));
+        split.properties().forEach(node -> partitions.put(node.getKey(), names(node.getValue())));
         return RabbitMq.checkedView(nodes, running, silent, partitions, alarms(status.path("alarms")));
     }
 

@@ -10,6 +10,7 @@ import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.openvstorage.node.OutputLines;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.Answering;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.BrokerStopped;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.Down;
@@ -36,7 +37,7 @@ public final class RabbitMq {
     private static final Duration DEADLINE = Duration.ofSeconds(210);
     static final String WHAT = "rabbitmqctl cluster_status";
 
-    static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+");
+    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+");
     private static final Pattern ANSI = Pattern.compile("\u001B\\[[0-9;]*[A-Za-z]");
 
     private static final String SCRIPT =
@@ -106,7 +107,8 @@ public final class RabbitMq {
         return error.or(() -> lines.stream().findFirst());
     }
 
-    private static RabbitState parse(String out) {
+    private static RabbitState parse(String printed) {
+        String out = String.join("\n", OutputLines.withoutNoise(printed.lines().toList()));
         int json = out.indexOf("{\"");
         int term = out.indexOf("[{nodes");
         if (term >= 0 && (json < 0 || term < json)) {
@@ -118,7 +120,7 @@ public final class RabbitMq {
         if (out.contains("Disk Nodes\n") && out.contains("Running Nodes\n")) {
             return RabbitTextDialect.parse(out);
         }
-        throw new Unreadable(WHAT, out.strip(), "JSON, an Erlang term or the sections of 3.8");
+        throw new Unreadable(WHAT, printed.strip(), "JSON, an Erlang term or the sections of 3.8");
     }
 
     /** RabbitMQ 3.6 and 3.7 list a stopped node among the alarms, although it has no alarm. */

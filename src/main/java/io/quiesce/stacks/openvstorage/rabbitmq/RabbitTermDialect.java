@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +20,7 @@ final class RabbitTermDialect {
     private RabbitTermDialect() {}
 
     static RabbitState parse(String text) {
-        String term = text.replaceAll("[\\s']", "");
+        String term = inBrackets(text.replaceAll("[\\s']", ""), 0);
         Set<String> nodes = nodeNames(requiredValue(term, "nodes", text));
         if (!term.contains("{running_nodes,")) {
             return new BrokerStopped("the answer has no running_nodes: the broker is stopped or still boots");
@@ -52,9 +51,11 @@ final class RabbitTermDialect {
         return alarms;
     }
 
+    /** Returns every atom but the keys, so that a name that is not understood is refused instead of skipped. */
     private static Set<String> nodeNames(String text) {
-        Stream<MatchResult> names = RabbitMq.NODE.matcher(text).results();
-        return names.map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.of(text.replaceAll("\\{\\w+,", "").split("[\\[\\]{},]", -1))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static String requiredValue(String term, String key, String asPrinted) {

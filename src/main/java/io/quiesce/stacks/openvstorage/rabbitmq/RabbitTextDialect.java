@@ -19,6 +19,7 @@ final class RabbitTextDialect {
     private static final Set<String> HEADINGS = Set.of(
             "Basics",
             "Cluster name",
+            "Cluster Tags",
             "Disk Nodes",
             "RAM Nodes",
             "Running Nodes",
@@ -34,6 +35,9 @@ final class RabbitTextDialect {
 
     static RabbitState parse(String out) {
         Map<String, List<String>> sections = sections(out);
+        if (!sections.containsKey("Network Partitions") || out.endsWith("Network Partitions")) {
+            throw new Unreadable(WHAT, out, "a section 'Network Partitions'");
+        }
         Set<String> nodes = new TreeSet<>(sections.getOrDefault("Disk Nodes", List.of()));
         nodes.addAll(sections.getOrDefault("RAM Nodes", List.of()));
         Set<String> running = new TreeSet<>(sections.getOrDefault("Running Nodes", List.of()));

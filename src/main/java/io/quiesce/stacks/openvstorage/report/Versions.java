@@ -11,6 +11,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
+import io.quiesce.stacks.openvstorage.node.OutputLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ public final class Versions {
         String ending = "exit code %d: %s".formatted(packages.code(), packages.text());
         Optional<String> fault = versions.isEmpty() ? Optional.of(ending.strip()) : Optional.empty();
         return new InstalledSoftware(
-                system(sections.get(WHAT, "system")), NodeProbe.firstLine(kernel), versions, fault);
+                system(sections.get(WHAT, "system")), NodeProbe.firstWord(kernel), versions, fault);
     }
 
     /** Falls back to NAME and VERSION, because older releases have no PRETTY_NAME. */
@@ -89,7 +90,7 @@ public final class Versions {
 
     private static Map<String, String> pairs(Section section, Pattern keyAndValue) {
         Map<String, String> pairs = new TreeMap<>();
-        for (String line : section.lines()) {
+        for (String line : OutputLines.withoutNoise(section.lines())) {
             Matcher matcher = keyAndValue.matcher(line);
             if (matcher.matches()) {
                 pairs.put(matcher.group(1), matcher.group(2));

@@ -70,6 +70,7 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
         Map<Target, Set<String>> usesByNode = new TreeMap<>();
         Map<String, String> names = survey.diskNames();
         for (Target portal : survey.facts().keySet()) {
+            findings.addAll(VPoolFindings.unreadClients(survey, portal));
             for (EdgeClient client : survey.edgeClients(portal)) {
                 String key = client.vpool() + "/" + client.volume();
                 String volume = names.getOrDefault(key, key);

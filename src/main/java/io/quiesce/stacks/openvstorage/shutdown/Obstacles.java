@@ -6,6 +6,8 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkProbe;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -56,6 +58,7 @@ public final class Obstacles {
         rules.checkOtherNodesAnswer();
         rules.checkTransactionLogs(sample, owned);
         rules.checkQuorum(quorum);
+        rules.checkMembersAreKnown();
         rules.checkBrokers();
         rules.checkBackend();
         rules.findings.addAll(new Dependants(survey, server, owned).findings());
@@ -133,6 +136,15 @@ public final class Obstacles {
                 && !allowed.unproved().isEmpty()) {
             findings.add(needsConsent(server.node(), ServerCode.ARAKOON_TOO_OLD, new TreeSet<>(allowed.unproved())));
         }
+    }
+
+    /** An unreadable list of members may hide votes, unless another master has a readable one. */
+    private void checkMembersAreKnown() {
+        Set<String> known = Framework.merge(survey.facts().values()).clusters().keySet();
+        survey.facts().forEach((node, facts) -> facts.arakoonClusters().stream()
+                .filter(cluster -> !known.contains(cluster))
+                .flatMap(cluster -> FrameworkProbe.whyUnreadable(facts, cluster).stream())
+                .forEach(why -> findings.add(blocks(node.node(), ShutdownCode.ARAKOON_UNREAD, why))));
     }
 
     private void checkBrokers() {

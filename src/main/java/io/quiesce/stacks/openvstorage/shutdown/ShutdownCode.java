@@ -16,6 +16,7 @@ public enum ShutdownCode implements FindingCode {
     NO_MASTER("No node says that it is a master."),
     NO_VIRSH("There is no virsh on the node: virtual machines could not be looked for."),
     NODE_UNREAD("The node could not be checked: {reason}.", "reason"),
+    PROBE_UNREADABLE("One check of the node could not be read: {reason}.", "reason"),
     LITTLE_SPACE("Only {freePercent}% of the root file system are free.", "freePercent"),
     VPOOL_NOT_IN_INVENTORY(
             "The node serves the vPool {vpool}, which the inventory does not have: nothing of it is flushed.", "vpool"),
@@ -35,6 +36,10 @@ public enum ShutdownCode implements FindingCode {
     VM_SAVED_TO_DISK(
             "The virtual machine {vm} is saved to disk with its memory, not shut down: what its guest had not"
                     + " written is in no volume.",
+            "vm"),
+    VM_TRANSIENT(
+            "The virtual machine {vm} is transient: libvirt forgets it when it stops, so Quiesce cannot start it"
+                    + " again. Make it persistent with virsh define first, or create it again afterwards.",
             "vm"),
     VM_CANNOT_BE_ASKED("The virtual machine {vm} is {state}: it cannot be asked to shut down.", "vm", "state"),
     VM_SHUTTING_DOWN("The virtual machine {vm} is shutting down already.", "vm"),
@@ -76,5 +81,10 @@ public enum ShutdownCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == VM_TRANSIENT;
     }
 }

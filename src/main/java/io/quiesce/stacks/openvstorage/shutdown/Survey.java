@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  * @param machines the virtual machines of each node that can run any
  * @param arakoon the member states of each node that has Arakoon members
  * @param rabbit the RabbitMQ state of each master
- * @param daemons the status of memcached, nginx and rabbitmq-server on each node that answered, whatever its role
+ * @param daemons the status of memcached and nginx on each node that answered, whatever its role
  * @param disks the ALBA disks of each node that answered, and whether each is mounted
  * @param off nodes that do not answer and whose power control says that they have no power
  */

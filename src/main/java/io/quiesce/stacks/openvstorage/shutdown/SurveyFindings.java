@@ -26,6 +26,7 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -62,6 +63,7 @@ public final class SurveyFindings {
         for (Target target : leaving) {
             checkAnswer(target);
             survey.factsOf(target).ifPresent(facts -> checkFacts(target.node(), facts));
+            checkDaemons(target);
             checkMachines(target);
         }
         countRunningMachines(leaving);
@@ -81,11 +83,21 @@ public final class SurveyFindings {
 
     private void checkFacts(String node, NodeFacts facts) {
         checkRelease(node, facts);
-        checkRootDisk(node, facts.rootFreePercent());
+        facts.rootFreePercent().ifPresent(free -> checkRootDisk(node, free));
+        facts.unreadable().values().forEach(why -> findings.add(informs(node, ShutdownCode.PROBE_UNREADABLE, why)));
         checkServices(node, facts.services());
         checkVPoolsAreInInventory(node, facts);
         checkMounts(node, facts);
         survey.cluster().node(node).ifPresent(inInventory -> checkRole(inInventory, facts));
+    }
+
+    private void checkDaemons(Target target) {
+        for (Reading<?> status : survey.daemons().getOrDefault(target, Map.of()).values()) {
+            if (status instanceof NotRead<?> failed
+                    && survey.withRole(OpenVStorage.MASTER).contains(target)) {
+                findings.add(informs(target.node(), ShutdownCode.PROBE_UNREADABLE, failed.why()));
+            }
+        }
     }
 
     private void checkRelease(String node, NodeFacts facts) {
@@ -120,7 +132,7 @@ public final class SurveyFindings {
 
     private void checkMounts(String node, NodeFacts facts) {
         facts.vpools().forEach((vpool, mount) -> {
-            if (mount != MountStatus.MOUNTED && facts.serves(vpool)) {
+            if (mount != MountStatus.MOUNTED && mount != MountStatus.UNKNOWN && facts.serves(vpool)) {
                 ShutdownCode code =
                         mount == MountStatus.STALE ? ShutdownCode.VPOOL_STALE : ShutdownCode.VPOOL_NOT_MOUNTED;
                 findings.add(informs(node, code, vpool));
@@ -161,6 +173,9 @@ public final class SurveyFindings {
     }
 
     private void checkMachine(String node, VirtualMachine machine) {
+        if (machine.isTransient()) {
+            findings.add(needsConsent(node, ShutdownCode.VM_TRANSIENT, machine.name()));
+        }
         if (machine.managedSave()) {
             findings.add(needsConsent(node, ShutdownCode.VM_SAVED_TO_DISK, machine.name()));
         }

@@ -8,8 +8,12 @@ import java.util.List;
 public enum VPoolCode implements FindingCode {
     POOL_UNLISTED("No node could list the volumes of this vPool: what lies in it is not known."),
     TOO_OLD_TO_LIST_CLIENTS(
-            "Nobody can know whether other machines use this vPool over the network: its volumedriver is older"
-                    + " than 6.1. Make sure that none does, or its disks go away."),
+            "Whether other machines use this vPool over the network is not known: the installed volumedriver client"
+                    + " cannot list connections. Make sure that none does, or its disks go away."),
+    CLIENTS_UNREAD(
+            "Whether other machines use {vpool} through this node is not known: {reason}. Make sure that none does.",
+            "vpool",
+            "reason"),
     NODE_UNLISTED("The volumes of the node could not be listed: {reason}.", "reason"),
     NFS_UNREAD(
             "Whether other machines use its storage over NFS is not known: {reason}. Make sure that none does.",

@@ -114,10 +114,19 @@ final class VPoolFindings {
         for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolCode.TOO_OLD_TO_LIST_CLIENTS));
         }
+        findings.addAll(unreadClients(survey, target));
         if (survey.nfsClients(target) instanceof NotRead<Set<String>> failed) {
             findings.add(needsConsent(target.node(), VPoolCode.NFS_UNREAD, failed.why())
                     .ofKind("NFS"));
         }
+    }
+
+    /** Warns where a volumedriver that can list its clients has failed to. */
+    static List<Finding> unreadClients(Survey survey, Target node) {
+        return survey.volumesOn(node).map(VolumeReport::clientsUnread).orElse(Map.of()).entrySet().stream()
+                .map(vpool -> needsConsent(node.node(), VPoolCode.CLIENTS_UNREAD, vpool.getKey(), vpool.getValue())
+                        .ofKind("clients of " + vpool.getKey()))
+                .toList();
     }
 
     /** Asks for consent if machines outside the cluster use this node's storage, over the Edge protocol or NFS. */

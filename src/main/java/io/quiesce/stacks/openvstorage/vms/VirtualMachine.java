@@ -9,9 +9,15 @@ import java.util.Optional;
  * @param uuid tells machines of the same name apart, and survives a migration; empty if libvirt printed none
  * @param autostart whether libvirt starts it when the node boots
  * @param managedSave whether its memory was saved to disk; the machine is then off, but its guest did not shut down
+ * @param isTransient whether it has no stored definition, so that libvirt forgets it when it stops
  */
 public record VirtualMachine(
-        String name, Optional<String> uuid, DomainState state, boolean autostart, boolean managedSave) {
+        String name,
+        Optional<String> uuid,
+        DomainState state,
+        boolean autostart,
+        boolean managedSave,
+        boolean isTransient) {
 
     /**
      * Whether the machine is shut off. Paused, in shutdown, suspended and unknown states do not count as stopped. Nor

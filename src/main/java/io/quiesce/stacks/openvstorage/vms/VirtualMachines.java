@@ -14,6 +14,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Unreadable;
+import io.quiesce.stacks.openvstorage.node.OutputLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -161,7 +162,7 @@ public final class VirtualMachines {
         CommandResult result = runner.run(
                 target,
                 Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE).describedAs(purpose));
-        Reading<MachineStopReply> reading = Reading.of(result, VirtualMachines::answer);
+        Reading<MachineStopReply> reading = Reading.readable(() -> Reading.of(result, VirtualMachines::answer));
         if (result instanceof Exited && reading instanceof NotRead) {
             // libvirt did not answer: the next attempt shall ask it again
             runner.forget(target, id);
@@ -213,7 +214,7 @@ public final class VirtualMachines {
     static Reading<MachineListing> parseListing(Exited exited) {
         Sections sections = Sections.read(WHAT, exited);
         Section list = sections.get(WHAT, "list");
-        Reading<Set<String>> nfs = nfsClients(sections.get(WHAT, "nfs"), exited);
+        Reading<Set<String>> nfs = Reading.readable(() -> nfsClients(sections.get(WHAT, "nfs"), exited));
         if (list.notInstalled()) {
             return new Read<>(new MachineListing(false, List.of(), nfs));
         }
@@ -221,6 +222,7 @@ public final class VirtualMachines {
             String said = list.killed() ? "no answer in 30 s" : list.text();
             return new NotRead<>("libvirt did not answer: " + said, exited);
         }
+        requireEveryDomain(list, sections);
         List<VirtualMachine> machines = new ArrayList<>();
         for (Section domain : sections.every("domain")) {
             if (domain.ok()) {
@@ -232,9 +234,21 @@ public final class VirtualMachines {
         return new Read<>(new MachineListing(true, machines, nfs));
     }
 
+    private static void requireEveryDomain(Section list, Sections sections) {
+        Set<String> described =
+                sections.every("domain").stream().map(Section::firstLine).collect(Collectors.toSet());
+        for (String name : OutputLines.withoutNoise(list.lines())) {
+            if (!described.contains(name)) {
+                throw new Unreadable("virsh list", name, "a domain that virsh dominfo describes");
+            }
+        }
+    }
+
     private static Reading<Set<String>> nfsClients(Section nfs, Exited exited) {
         return nfs.ok()
-                ? new Read<>(nfs.lines().stream().map(KernelAddress::of).collect(Collectors.toSet()))
+                ? new Read<>(OutputLines.withoutNoise(nfs.lines()).stream()
+                        .map(KernelAddress::of)
+                        .collect(Collectors.toSet()))
                 : new NotRead<>(nfs.text(), exited);
     }
 
@@ -253,17 +267,10 @@ public final class VirtualMachines {
         return new VirtualMachine(
                 name,
                 Optional.ofNullable(facts.get("UUID")).filter(uuid -> !uuid.isEmpty()),
-                DomainState.of(facts.getOrDefault("State", "")),
-                autostart(facts.getOrDefault("Autostart", "")),
-                facts.getOrDefault("Managed save", "no").equals("yes"));
-    }
-
-    private static boolean autostart(String word) {
-        return switch (word) {
-            case "enable" -> true;
-            case "disable" -> false;
-            default -> throw new Unreadable("the autostart flag of a domain", word, "'enable' or 'disable'");
-        };
+                DomainState.of(facts.getOrDefault("State", "").replaceFirst("\\s*\\(.*\\)$", "")),
+                facts.getOrDefault("Autostart", "").startsWith("enable"),
+                facts.getOrDefault("Managed save", "").startsWith("yes"),
+                facts.getOrDefault("Persistent", "").startsWith("no"));
     }
 
     public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {

@@ -162,7 +162,7 @@ public final class VPoolProbe {
             return state == MountStatus.NOT_MOUNTED ? new NotMounted() : new Stale(message(mount));
         }
         Optional<Section> failed = STEPS.stream()
-                .flatMap(name -> sections.find(name).stream())
+                .map(name -> sections.get(WHAT, name))
                 .filter(section -> !section.ok())
                 .findFirst();
         Section listing = sections.get(WHAT, "left");
@@ -199,6 +199,6 @@ public final class VPoolProbe {
     }
 
     private static List<String> paths(Section listing) {
-        return listing.lines().stream().filter(line -> !line.isBlank()).toList();
+        return listing.lines().stream().filter(line -> line.startsWith("/")).toList();
     }
 }

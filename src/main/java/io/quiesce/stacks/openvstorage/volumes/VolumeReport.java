@@ -10,6 +10,7 @@ import java.util.Set;
  * @param listed the vPools that the node could list; {@code volumes} includes the volumes that other nodes own
  * @param clients the network clients of this node's volumes
  * @param tooOld the vPools whose volumedriver is too old to list its clients
+ * @param clientsUnread the error of each vPool whose volumedriver failed to list its clients
  * @param disks the display name of each volume by {@link Volume#key()}, such as {@code db01-root.raw of db01}
  */
 public record VolumeReport(
@@ -18,6 +19,7 @@ public record VolumeReport(
         List<PoolFault> faults,
         List<EdgeClient> clients,
         Set<String> tooOld,
+        Map<String, String> clientsUnread,
         Map<String, String> disks,
         VolumeDependencies dependencies) {
     public VolumeReport {
@@ -26,10 +28,11 @@ public record VolumeReport(
         faults = List.copyOf(faults);
         clients = List.copyOf(clients);
         tooOld = Set.copyOf(tooOld);
+        clientsUnread = Map.copyOf(clientsUnread);
         disks = Map.copyOf(disks);
     }
 
     public VolumeReport(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
-        this(listed, volumes, faults, List.of(), Set.of(), Map.of(), VolumeDependencies.NONE);
+        this(listed, volumes, faults, List.of(), Set.of(), Map.of(), Map.of(), VolumeDependencies.NONE);
     }
 }

@@ -22,13 +22,17 @@ final class VolumeReportParser {
     private final List<PoolFault> faults = new ArrayList<>();
     private final List<EdgeClient> clients = new ArrayList<>();
     private final Set<String> tooOldToListClients = new TreeSet<>();
+    private final Map<String, String> clientsUnread = new HashMap<>();
     private final Map<String, String> disks = new HashMap<>();
     private final List<VolumeDependencies.GuestDisk> guestDisks = new ArrayList<>();
     private final Map<String, List<String>> metadataServers = new HashMap<>();
     private final Set<String> addresses = new TreeSet<>();
 
     /** Call this once per instance. */
-    VolumeReport parse(List<String> lines) {
+    VolumeReport parse(List<String> printed) {
+        // the count proves that no skipped line was a row
+        List<String> lines =
+                printed.stream().filter(line -> line.strip().startsWith("{")).toList();
         boolean ended = false;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -42,7 +46,8 @@ final class VolumeReportParser {
             }
         }
         if (!ended) {
-            throw new Unreadable(WHAT, lines.isEmpty() ? "" : lines.get(lines.size() - 1), "'end' with the line count");
+            throw new Unreadable(
+                    WHAT, printed.isEmpty() ? "" : printed.get(printed.size() - 1), "'end' with the line count");
         }
         return new VolumeReport(
                 listed,
@@ -50,6 +55,7 @@ final class VolumeReportParser {
                 faults,
                 clients,
                 tooOldToListClients,
+                clientsUnread,
                 disks,
                 new VolumeDependencies(guestDisks, metadataServers, addresses));
     }
@@ -86,6 +92,7 @@ final class VolumeReportParser {
         String state = json.path("pool").asText();
         if (state.equals("read")) {
             listed.add(vpool);
+            error(json).ifPresent(why -> clientsUnread.put(vpool, why));
         } else {
             faults.add(new PoolFault(vpool, VolumeState.of(state), error(json).orElse("")));
         }

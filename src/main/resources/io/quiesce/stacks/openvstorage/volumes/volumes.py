@@ -208,12 +208,15 @@ def listed(client, me):
 
 
 def connected(client, me):
-    """Who uses volumes of this node over the network, each by address and volume. None: clients before 6.1 cannot tell."""
+    """The fields that say who uses volumes of this node over the network, each by address and volume."""
     if action != 'list':
-        return []
+        return {}
     if not hasattr(client, 'list_client_connections'):
-        return None
-    return sorted(set((str(one.ip), str(one.object_id or '')) for one in client.list_client_connections(me)))
+        return {'clients': None}  # it came with 6.1
+    try:
+        return {'clients': sorted(set((str(one.ip), str(one.object_id or '')) for one in client.list_client_connections(me)))}
+    except Exception as fault:
+        return why(fault)  # the volumes can be flushed all the same
 
 
 def addresses():
@@ -275,7 +278,7 @@ def serve(pool, questions, tell):
             elif isinstance(volume, dict):
                 tell('done', {'id': str(client.get_volume_id(str(volume['path'])) or '')})
             elif volume is None:
-                tell('done', dict(listed(client, me), clients=connected(client, me)))
+                tell('done', dict(listed(client, me), connected=connected(client, me)))
             else:
                 tell('done', one(client, str(volume), me, tell))
         except Exception as fault:
@@ -380,7 +383,7 @@ for pool in request['pools']:
         elif 'state' in answer:
             say(vpool=vpool, pool=answer.pop('state'), **answer)
         else:
-            say(vpool=vpool, pool='read', **({} if answer['clients'] == [] else {'clients': answer['clients']}))
+            say(vpool=vpool, pool='read', **answer['connected'])
             left.extend(answer['ask'])
             limit = min(latest, limit + SILENT * len(left))
             others = answer['others']

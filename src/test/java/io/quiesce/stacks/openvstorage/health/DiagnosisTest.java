@@ -224,13 +224,11 @@ class DiagnosisTest {
     }
 
     @Test
-    void theWordOfInitCountsForRabbitOnlyWhenItsClusterIsSilent() {
-        cluster.daemon("m1", "rabbitmq-server", ServiceState.STOPPED);
-        assertThat(cluster.problems()).isEmpty();
-
+    void aBrokerWhoseStateIsUnknownIsNotRepaired() {
         cluster.rabbit.put("m1", unreachable());
-        assertThat(about("m1", "rabbitmq-server").repairs()).containsExactly(Repair.start(at("m1"), "rabbitmq-server"));
-        assertThat(about("m1", "RabbitMQ").severity()).isEqualTo(ProblemSeverity.UNKNOWN);
+
+        assertThat(only().severity()).isEqualTo(ProblemSeverity.UNKNOWN);
+        assertThat(only().repairs()).isEmpty();
     }
 
     @Test

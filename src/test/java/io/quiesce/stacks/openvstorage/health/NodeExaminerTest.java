@@ -97,7 +97,6 @@ class NodeExaminerTest {
     void readsTheStateOfEachDaemon() {
         assertThat(state("memcached")).isEqualTo(ServiceState.RUNNING);
         assertThat(state("nginx")).isEqualTo(ServiceState.STOPPED);
-        assertThat(state("rabbitmq-server")).isEqualTo(ServiceState.RUNNING);
     }
 
     @Test
@@ -143,7 +142,7 @@ class NodeExaminerTest {
     void aServiceProgramThatIsMissingIsNoStoppedService() {
         host.without("/bin/service");
 
-        assertThat(basics().daemons()).hasSize(3).allSatisfy((name, daemon) -> assertThat(daemon.asOptional())
+        assertThat(basics().daemons()).hasSize(2).allSatisfy((name, daemon) -> assertThat(daemon.asOptional())
                 .isEmpty());
     }
 
@@ -170,7 +169,8 @@ class NodeExaminerTest {
     void aListOfDisksThatFailedIsNoEmptyList() {
         host.program("ls", "echo 'ls: Input/output error' >&2; exit 2");
 
-        assertThat(whyNotRead(look().basics())).contains("Input/output error");
+        assertThat(basics().whyDisksAreUnreadable().orElseThrow()).contains("Input/output error");
+        assertThat(basics().disks().values()).containsExactly(MountStatus.UNKNOWN);
     }
 
     @Test

@@ -88,11 +88,11 @@ class ExpectedServicesTest {
     }
 
     @Test
-    void eachVPoolThatIsServedNeedsItsFourServices() {
+    void eachVPoolThatIsServedNeedsItsThreeServices() {
         node.role(OpenVStorage.EXTRA).services("ovs-volumedriver_vp1");
 
         assertThat(expected())
-                .contains("ovs-watcher-volumedriver", "ovs-volumedriver_vp1", "ovs-dtl_vp1", "ovs-albaproxy_vp1")
+                .contains("ovs-watcher-volumedriver", "ovs-volumedriver_vp1", "ovs-dtl_vp1")
                 .noneMatch(s -> s.contains("vp2"));
     }
 
@@ -100,7 +100,6 @@ class ExpectedServicesTest {
     void proxiesAreNumberedInTheLaterEra() {
         node.era = ReleaseEra.CONFIG_STORE;
         node.services("ovs-volumedriver_vp1");
-        assertThat(expected()).contains("ovs-albaproxy_vp1_0").doesNotContain("ovs-albaproxy_vp1");
 
         node.services("ovs-albaproxy_vp1_0", "ovs-albaproxy_vp1_1");
         assertThat(expected())
@@ -121,7 +120,7 @@ class ExpectedServicesTest {
         node.services("ovs-volumedriver_vp", "ovs-albaproxy_vp_1");
 
         assertThat(ExpectedServices.of(node.build(), List.of("vp", "vp_1"), Set.of(), Framework.UNKNOWN))
-                .contains("ovs-albaproxy_vp", "ovs-albaproxy_vp_1", "ovs-volumedriver_vp", "ovs-volumedriver_vp_1");
+                .contains("ovs-albaproxy_vp_1", "ovs-volumedriver_vp", "ovs-volumedriver_vp_1");
     }
 
     @Test

@@ -82,7 +82,7 @@ public final class Fixtures {
     }
 
     public static VirtualMachine machine(String name, DomainState state) {
-        return new VirtualMachine(name, Optional.empty(), state, true, false);
+        return new VirtualMachine(name, Optional.empty(), state, true, false, false);
     }
 
     /** The host m1, a master of release 2.6 under upstart. The test adds its units. */
@@ -152,11 +152,12 @@ public final class Fixtures {
                     role,
                     "ovs.json",
                     services,
-                    skew,
-                    rootFree,
+                    Optional.of(skew),
+                    Optional.of(rootFree),
                     vpools,
                     up,
-                    framework);
+                    framework,
+                    Map.of());
         }
     }
 

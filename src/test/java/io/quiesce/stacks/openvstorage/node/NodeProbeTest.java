@@ -64,8 +64,8 @@ class NodeProbeTest {
         assertThat(facts.era()).isEqualTo(ReleaseEra.CONFIG_FILES);
         assertThat(facts.role()).contains(OpenVStorage.MASTER);
         assertThat(facts.roleSource()).isEqualTo("ovs.json");
-        assertThat(facts.skew()).isZero();
-        assertThat(facts.rootFreePercent()).isEqualTo(12);
+        assertThat(facts.skew()).contains(Duration.ZERO);
+        assertThat(facts.rootFreePercent()).contains(12);
         assertThat(facts.up()).contains(Duration.ofHours(1));
     }
 
@@ -159,8 +159,8 @@ class NodeProbeTest {
         Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(10));
         Clock behind = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(-10));
 
-        assertThat(look(ahead).skew()).isBetween(Duration.ofSeconds(590), Duration.ofSeconds(610));
-        assertThat(look(behind).skew()).isBetween(Duration.ofSeconds(590), Duration.ofSeconds(610));
+        assertThat(look(ahead).skew().orElseThrow()).isBetween(Duration.ofSeconds(590), Duration.ofSeconds(610));
+        assertThat(look(behind).skew().orElseThrow()).isBetween(Duration.ofSeconds(590), Duration.ofSeconds(610));
     }
 
     @Test

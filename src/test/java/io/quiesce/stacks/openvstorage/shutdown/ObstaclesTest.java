@@ -53,7 +53,7 @@ class ObstaclesTest {
         survey.volumes.put(
                 at(node),
                 read(new VolumeReport(
-                        Set.of("vp1"), List.of(own), List.of(), clients, Set.of(), Map.of(), dependencies)));
+                        Set.of("vp1"), List.of(own), List.of(), clients, Set.of(), Map.of(), Map.of(), dependencies)));
     }
 
     private void guest(String node, GuestDisk disk, DomainState state) {

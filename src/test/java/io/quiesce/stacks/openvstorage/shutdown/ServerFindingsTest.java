@@ -151,6 +151,7 @@ class ServerFindingsTest {
                 List.of(),
                 List.of(),
                 Set.of(),
+                Map.of(),
                 Map.of("vp1/v1", "root.raw of db01"),
                 VolumeDependencies.NONE);
         survey.volumes.put(at("m1"), read(report));
@@ -177,7 +178,14 @@ class ServerFindingsTest {
         List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
         List<EdgeClient> clients = List.of(new EdgeClient("vp1", "10.0.0.9", "v1"));
         VolumeReport report = new VolumeReport(
-                Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of(), VolumeDependencies.NONE);
+                Set.of("vp1", "vp2"),
+                volumes,
+                List.of(),
+                clients,
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                VolumeDependencies.NONE);
         survey.volumes.put(at("m1"), read(report));
 
         assertThat(findings("m1")).contains(informs("m1", ServerCode.VOLUMES_MAY_MOVE, 2));

@@ -85,7 +85,7 @@ class ShutdownPlanTest {
                 machine("web", DomainState.RUNNING),
                 machine("off", DomainState.SHUT_OFF),
                 machine("db", DomainState.PAUSED));
-        survey.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false));
+        survey.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false, false));
 
         assertThat(plan().machines())
                 .containsExactly(

@@ -141,7 +141,7 @@ class SurveyFindingsTest {
 
     @Test
     void aMachineThatWasSavedToDiskNeedsConsent() {
-        survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true));
+        survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true, false));
 
         says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VM_SAVED_TO_DISK, "db");
     }
@@ -231,7 +231,7 @@ class SurveyFindingsTest {
         List<EdgeClient> clients =
                 List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));
         VolumeReport used = new VolumeReport(
-                Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of(), VolumeDependencies.NONE);
+                Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of(), Map.of(), VolumeDependencies.NONE);
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
 
@@ -244,6 +244,23 @@ class SurveyFindingsTest {
     }
 
     @Test
+    void aFailedListOfClientsNeedsConsent() {
+        survey.volumes.put(
+                at("e1"),
+                read(new VolumeReport(
+                        Set.of("vp1"),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Set.of(),
+                        Map.of("vp1", "refused"),
+                        Map.of(),
+                        VolumeDependencies.NONE)));
+
+        says(FindingSeverity.NEEDS_CONSENT, "e1", VPoolCode.CLIENTS_UNREAD, "vp1", "refused");
+    }
+
+    @Test
     void unknownNfsClientsNeedConsent() {
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), unreachable())));
         says(FindingSeverity.NEEDS_CONSENT, "e2", VPoolCode.NFS_UNREAD, "nothing was sent: no route");
@@ -252,7 +269,14 @@ class SurveyFindingsTest {
     @Test
     void aVolumedriverTooOldToListItsClientsInforms() {
         VolumeReport old = new VolumeReport(
-                Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of(), VolumeDependencies.NONE);
+                Set.of("vp1"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Set.of("vp1"),
+                Map.of(),
+                Map.of(),
+                VolumeDependencies.NONE);
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
         says(FindingSeverity.INFORMS, "vp1", VPoolCode.TOO_OLD_TO_LIST_CLIENTS);

@@ -96,9 +96,10 @@ class VirtualMachinesTest {
 
         assertThat(list().machines())
                 .containsExactlyInAnyOrder(
-                        new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false),
-                        new VirtualMachine("it's $(id) \"odd\"", Optional.empty(), DomainState.SHUT_OFF, false, true),
-                        new VirtualMachine("-x *", Optional.empty(), DomainState.PAUSED, false, false));
+                        new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false),
+                        new VirtualMachine(
+                                "it's $(id) \"odd\"", Optional.empty(), DomainState.SHUT_OFF, false, true, false),
+                        new VirtualMachine("-x *", Optional.empty(), DomainState.PAUSED, false, false, false));
     }
 
     @Test
@@ -196,6 +197,7 @@ class VirtualMachinesTest {
                         "web01",
                         Optional.of("e41e3fe3-08ea-4360-aeb0-511315a5bb8e"),
                         DomainState.RUNNING,
+                        false,
                         false,
                         false));
     }
@@ -451,7 +453,7 @@ class VirtualMachinesTest {
     @Test
     void onlyShutOffIsStopped() {
         List<VirtualMachine> all = Arrays.stream(DomainState.values())
-                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false))
+                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false, false))
                 .toList();
 
         assertThat(VirtualMachines.notStopped(all))

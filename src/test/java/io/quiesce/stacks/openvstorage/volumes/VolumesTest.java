@@ -479,6 +479,19 @@ class VolumesTest {
     }
 
     @Test
+    void aFailedListOfClientsHidesNoVolume() {
+        vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
+        String module = "/volumedriver/storagerouter/storagerouterclient.py";
+        host.file(module, host.read(module) + "\nLocalStorageRouterClient.list_client_connections = lambda self: []\n");
+
+        VolumeReport report = answerOf(volumes.list(N1, List.of(VP1)));
+
+        assertThat(report.volumes()).map(Volume::state).containsExactly(VolumeState.PRESENT);
+        assertThat(report.clientsUnread().get("vp1")).startsWith("TypeError");
+        assertThat(report.tooOld()).isEmpty();
+    }
+
+    @Test
     void namesWhoUsesVolumesOverTheNetworkWhereTheClientCanTell() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
         VolumeReport old = answerOf(volumes.list(N1, List.of(VP1)));
@@ -560,7 +573,7 @@ class VolumesTest {
                 "{\"vpool\":\"vp1\",\"pool\":\"asleep\"}\n{\"end\":1}\n",
                 "{\"end\":0}\n{\"vpool\":\"vp1\",\"pool\":\"read\"}\n",
                 "{\"vpool\":\"vp1\",\"volume\":\"a\",\"state\":\"dreaming\"}\n{\"end\":1}\n",
-                "warning: hello\n{\"end\":0}\n",
+                "a row that lost its start\n{\"end\":1}\n",
                 "3\n"
             })
     void refusesWhatItDoesNotKnow(String out) {

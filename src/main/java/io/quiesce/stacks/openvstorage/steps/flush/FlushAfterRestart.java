@@ -16,6 +16,7 @@ import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
@@ -38,10 +39,12 @@ public final class FlushAfterRestart {
 
     private final Cautions cautions;
     private final Debts debts;
+    private final Waits waits;
 
-    FlushAfterRestart(Cautions cautions, Debts debts) {
+    FlushAfterRestart(Cautions cautions, Debts debts, Waits waits) {
         this.cautions = cautions;
         this.debts = debts;
+        this.waits = waits;
     }
 
     /**
@@ -59,8 +62,14 @@ public final class FlushAfterRestart {
                 DebtKind.SNAPSHOTS,
                 plan.unflushed().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
-        if (context.waited().compareTo(TIMEOUT) < 0
-                && plan.unflushed().stream().anyMatch(data -> FlushProof.isUploading(data, sample))) {
+        List<String> uploading = context.waited().compareTo(TIMEOUT) >= 0
+                ? List.of()
+                : plan.unflushed().stream()
+                        .filter(data -> FlushProof.isUploading(data, sample))
+                        .map(data -> "Not in the backend yet: " + data.what())
+                        .toList();
+        waits.show(context, "uploads", uploading);
+        if (!uploading.isEmpty()) {
             return Optional.empty();
         }
         removeSnapshots(context, plan).forEach(context::note);
@@ -140,7 +149,8 @@ public final class FlushAfterRestart {
             reports.putAll(context.fanOut()
                     .over(
                             pools.keySet(),
-                            node -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
+                            node -> Reading.readable(
+                                    () -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot))));
         }
         return Flush.sample(reports);
     }

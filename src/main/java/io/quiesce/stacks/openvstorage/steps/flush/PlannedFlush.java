@@ -38,7 +38,9 @@ public final class PlannedFlush {
         Map<Target, List<VPoolAccess>> pools = pools(plan);
         Map<Target, Reading<VolumeReport>> readings = pools.isEmpty()
                 ? Map.of()
-                : fanOut.over(pools.keySet(), target -> request.apply(target, pools.getOrDefault(target, List.of())));
+                : fanOut.over(
+                        pools.keySet(),
+                        target -> Reading.readable(() -> request.apply(target, pools.getOrDefault(target, List.of()))));
         return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
     }
 

@@ -8,10 +8,12 @@ import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
@@ -19,6 +21,7 @@ import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +48,8 @@ public final class SecondFlush {
         records.change(context.runId(), record -> record.withFlushed(true));
         return unfinished(
                         step,
+                        plan,
+                        excused,
                         ask(context, plan, excused, Volumes::snapshotAndPoll),
                         FLUSH_UNFINISHED,
                         "Writes since the first flush are not in the backend yet: %s.")
@@ -58,6 +63,8 @@ public final class SecondFlush {
         }
         Optional<Failure> left = unfinished(
                 step,
+                plan,
+                excused,
                 ask(context, plan, excused, Volumes::end),
                 SNAPSHOTS_LEFT,
                 "The snapshot of this run could not be deleted: %s.");
@@ -67,7 +74,19 @@ public final class SecondFlush {
         return left;
     }
 
-    private static Optional<Failure> unfinished(String step, FlushAnswers answers, FailureReason reason, String text) {
+    private static Optional<Failure> unfinished(
+            String step,
+            ShutdownPlan plan,
+            Set<String> excused,
+            Map<Target, Reading<VolumeReport>> reports,
+            FailureReason reason,
+            String text) {
+        Map<Target, String> unreadable = NodeReadings.unreadable(reports);
+        if (!unreadable.isEmpty()) {
+            return Optional.of(Failures.onNodes(
+                    OpenVStorageFailureReason.OUTPUT_UNREADABLE, step, unreadable, "These nodes stay on."));
+        }
+        FlushAnswers answers = new FlushAnswers(plan, Flush.sample(reports), excused, Set.of());
         List<Volume> left = answers.sample().unflushedVolumes(answers.leftOut()).stream()
                 // a volume that none of these nodes owns does not go down with them
                 .filter(volume -> volume.state().local() || isPlannedOnAskedNode(volume, answers))
@@ -88,17 +107,18 @@ public final class SecondFlush {
                                 && pool.volumes().contains(volume.id()));
     }
 
-    private static FlushAnswers ask(StepContext context, ShutdownPlan plan, Set<String> excused, FlushRequest request) {
+    private static Map<Target, Reading<VolumeReport>> ask(
+            StepContext context, ShutdownPlan plan, Set<String> excused, FlushRequest request) {
         Volumes volumes = new Volumes(context.runner());
         String snapshot = LeftoverNames.snapshot(context.runId());
         Map<Target, List<VPoolAccess>> pools = PlannedFlush.pools(plan);
         pools.keySet().removeIf(node -> excused.contains(node.node()));
-        Map<Target, Reading<VolumeReport>> reports = pools.isEmpty()
+        return pools.isEmpty()
                 ? Map.of()
                 : context.fanOut()
                         .over(
                                 pools.keySet(),
-                                node -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot));
-        return new FlushAnswers(plan, Flush.sample(reports), excused, Set.of());
+                                node -> Reading.readable(() ->
+                                        request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
     }
 }

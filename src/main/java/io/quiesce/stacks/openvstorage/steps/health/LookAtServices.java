@@ -8,8 +8,11 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
+import io.quiesce.stacks.openvstorage.health.Problem;
+import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.RepairOrder;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
@@ -58,10 +61,12 @@ public final class LookAtServices implements Step {
 
     private final ClusterExaminer examiner;
     private final RecordPerRun<HealthRecord> healthRecords;
+    private final Waits waits;
 
-    LookAtServices(ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords) {
+    LookAtServices(ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords, Waits waits) {
         this.examiner = examiner;
         this.healthRecords = healthRecords;
+        this.waits = waits;
     }
 
     @Override
@@ -72,6 +77,13 @@ public final class LookAtServices implements Step {
             return Outcome.again(BETWEEN_SAMPLES);
         }
         Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
+        waits.show(
+                context,
+                "problems",
+                diagnosis.problems().stream()
+                        .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
+                        .map(Problem::sentence)
+                        .toList());
         return outcome(context, lease, answers.get(), diagnosis);
     }
 

@@ -16,6 +16,7 @@ import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.LookAtServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,13 +55,19 @@ final class LookAtRabbitMq implements Step {
     private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final RabbitSettings settings;
     private final Transcript transcript;
+    private final Waits waits;
 
     LookAtRabbitMq(
-            Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords, RabbitSettings settings, Transcript transcript) {
+            Brokers brokers,
+            RecordPerRun<RabbitRecord> rabbitRecords,
+            RabbitSettings settings,
+            Transcript transcript,
+            Waits waits) {
         this.brokers = brokers;
         this.rabbitRecords = rabbitRecords;
         this.settings = settings;
         this.transcript = transcript;
+        this.waits = waits;
     }
 
     @Override
@@ -83,6 +90,16 @@ final class LookAtRabbitMq implements Step {
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
         rabbitRecords.change(runId, before -> before.afterLook(due, forced));
+        waits.show(
+                context,
+                "brokers",
+                next instanceof BrokerAction.AllRun
+                        ? List.of()
+                        : states.stream()
+                                .filter(broker -> !broker.runs())
+                                .map(broker -> "RabbitMQ on %s is %s"
+                                        .formatted(broker.node().node(), broker.description()))
+                                .toList());
         RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
         transcript.recordList(
                 context.workId(),

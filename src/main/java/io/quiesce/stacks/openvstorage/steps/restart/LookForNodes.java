@@ -14,9 +14,13 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.restart.FirstStage;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
+import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.switching.AwaitedNodeRow;
 import io.quiesce.steps.switching.NodesView;
 import io.quiesce.steps.switching.PowerWait;
@@ -62,10 +66,12 @@ final class LookForNodes implements Step {
 
     private final PowerWait power;
     private final Transcript transcript;
+    private final Waits waits;
 
-    LookForNodes(PowerWait power, Transcript transcript) {
+    LookForNodes(PowerWait power, Transcript transcript, Waits waits) {
         this.power = power;
         this.transcript = transcript;
+        this.waits = waits;
     }
 
     @Override
@@ -73,7 +79,27 @@ final class LookForNodes implements Step {
         String group = context.input("group");
         RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
         List<Target> targets = RestartSelection.of(plan, context);
-        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), context);
+        Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
+        power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
+        Map<Target, Reading<NodeBasics>> readings = probe(
+                targets.stream().filter(target -> !missing.containsKey(target)).toList(), group, context);
+        readings.forEach((target, reading) -> obstacle(group, target, reading, Set.copyOf(plan.known()))
+                .ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
+        Map<Target, String> unreadable = unreadable(readings, group);
+        if (!unreadable.isEmpty()) {
+            return Outcome.disturbed(Failures.onNodes(
+                    OpenVStorageFailureReason.OUTPUT_UNREADABLE,
+                    name(),
+                    unreadable,
+                    "The run goes on without knowing whether these nodes are ready."));
+        }
+        waits.show(
+                context,
+                "nodes",
+                missing.values().stream()
+                        .map(row -> row.node() + ": " + row.state())
+                        .toList());
+
         Duration waited = Duration.between(Instant.parse(context.input("waitingSince")), context.now());
         String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
@@ -88,20 +114,21 @@ final class LookForNodes implements Step {
                 Map.of("nodes", view));
     }
 
-    private Map<Target, AwaitedNodeRow> missingNodes(
-            List<Target> targets, String group, Set<String> oldProblems, StepContext context) {
-        Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
-        power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
-        List<Target> up =
-                targets.stream().filter(target -> !missing.containsKey(target)).toList();
-        if (!up.isEmpty() && !group.equals("extras")) {
-            NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-            context.fanOut()
-                    .over(up, target -> obstacle(group, target, examiner, oldProblems))
-                    .forEach((target, obstacle) ->
-                            obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
+    /** An extra node only has to answer. */
+    private static Map<Target, Reading<NodeBasics>> probe(List<Target> up, String group, StepContext context) {
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        return up.isEmpty() || group.equals("extras")
+                ? Map.of()
+                : context.fanOut().over(up, target -> Reading.readable(() -> examiner.basics(target, List.of())));
+    }
+
+    private static Map<Target, String> unreadable(Map<Target, Reading<NodeBasics>> readings, String group) {
+        Map<Target, String> reasons = NodeReadings.unreadable(readings);
+        if (!group.equals("masters")) {
+            NodeReadings.answers(readings).forEach((target, basics) -> basics.whyDisksAreUnreadable()
+                    .ifPresent(why -> reasons.put(target, why)));
         }
-        return missing;
+        return reasons;
     }
 
     private static AwaitedNodeRow row(Target target, String state, boolean answers) {
@@ -109,8 +136,7 @@ final class LookForNodes implements Step {
     }
 
     private static Optional<String> obstacle(
-            String group, Target target, NodeExaminer examiner, Set<String> oldProblems) {
-        Reading<NodeBasics> reading = Reading.readable(() -> examiner.basics(target, List.of()));
+            String group, Target target, Reading<NodeBasics> reading, Set<String> oldProblems) {
         if (reading instanceof NotRead<NodeBasics> failed) {
             return Optional.of("it could not be looked at: " + failed.why());
         }

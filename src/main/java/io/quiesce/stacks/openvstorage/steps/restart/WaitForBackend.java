@@ -6,16 +6,18 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.restart.FirstStage;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -31,40 +33,47 @@ final class WaitForBackend implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
+    private final Waits waits;
+
+    WaitForBackend(Waits waits) {
+        this.waits = waits;
+    }
+
     @Override
     public Outcome run(StepContext context) {
         RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
-        Map<String, String> obstacles = obstaclesByNode(plan, context);
-        Duration waited = context.waited();
-        if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
-            return Outcome.again(PowerWait.pauseUntilUp(waited));
+        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
+        Map<Target, Reading<NodeFacts>> readings = context.fanOut()
+                .over(
+                        Target.listOf(plan.cluster(), plan.backends()),
+                        target -> Reading.readable(() -> probe.read(target)));
+        List<String> obstacles = readings.entrySet().stream()
+                .flatMap(node -> obstacle(node.getKey().node(), node.getValue(), plan).stream())
+                .sorted()
+                .toList();
+        // the health check that follows asks a person about an unreadable node
+        int givenUp = context.round() < Waits.RETRIES_IF_UNREADABLE
+                ? 0
+                : NodeReadings.unreadable(readings).size();
+        boolean isWaiting = obstacles.size() > givenUp && context.waited().compareTo(LIMIT) < 0;
+        waits.show(context, "backend nodes", isWaiting ? obstacles : List.of());
+        if (isWaiting) {
+            return Outcome.again(PowerWait.pauseUntilUp(context.waited()));
         }
-        obstacles.forEach((node, what) -> context.note(node + ": " + what));
+        obstacles.forEach(context::note);
         return Outcome.done();
     }
 
-    private Map<String, String> obstaclesByNode(RestartPlan plan, StepContext context) {
-        NodeProbe look = new NodeProbe(context.runner(), context.clock());
-        Set<String> oldProblems = Set.copyOf(plan.known());
-        Map<String, String> obstacles = new TreeMap<>();
-        List<Target> backends = Target.listOf(plan.cluster(), plan.backends());
-        context.fanOut()
-                .over(backends, target -> Reading.readable(() -> look.read(target)))
-                .forEach((target, reading) -> {
-                    if (reading instanceof Reading.NotRead<?> failed) {
-                        obstacles.put(target.node(), "not looked at: " + failed.why());
-                        return;
-                    }
-                    List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
-                            .filter(service -> !oldProblems.contains(target.node() + "/" + service))
-                            .toList();
-                    if (!down.isEmpty()) {
-                        obstacles.put(target.node(), "not running yet: " + String.join(", ", down));
-                    }
-                });
-        return obstacles;
+    private static Optional<String> obstacle(String node, Reading<NodeFacts> reading, RestartPlan plan) {
+        if (reading instanceof Reading.NotRead<?> failed) {
+            return Optional.of(node + ": not looked at: " + failed.why());
+        }
+        List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
+                .filter(service -> !plan.known().contains(node + "/" + service))
+                .toList();
+        return down.isEmpty() ? Optional.empty() : Optional.of(node + ": not running yet: " + String.join(", ", down));
     }
 }

@@ -4,12 +4,15 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Role;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.NodeProbe;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
@@ -19,7 +22,6 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
-import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
@@ -66,16 +68,23 @@ final class EnvironmentProbe {
                 provedOff(visits, context));
     }
 
-    /** Lists only the volumes, for a wait that polls. */
-    VolumeSample listVolumes(Cluster cluster, StepContext context) {
+    /** Lists only the volumes, for a wait that polls. A silent node is left out if another one lists its volumes. */
+    Map<Target, Reading<VolumeReport>> listVolumes(Cluster cluster, StepContext context) {
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
-        context.fanOut()
-                .over(OpenVStorage.targets(cluster), target -> new NodeExaminer(context.runner(), context.clock())
-                        .basics(target, cluster.vpools())
-                        .asOptional()
-                        .flatMap(node -> volumes(cluster, target, node.facts(), context.runner())))
-                .forEach((target, report) -> report.ifPresent(reading -> reports.put(target, reading)));
-        return Flush.sample(reports);
+        Map<Target, Reading<VolumeReport>> silent = new TreeMap<>();
+        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
+        Map<Target, Reading<Optional<Reading<VolumeReport>>>> visits = context.fanOut()
+                .over(OpenVStorage.targets(cluster), target -> Reading.readable(() -> probe.read(target))
+                        .map(facts -> volumes(cluster, target, facts, context.runner())));
+        visits.forEach((target, visit) -> {
+            if (visit instanceof Reading.NotRead<?> failed) {
+                (NodeReadings.isUnreadable(failed) ? reports : silent)
+                        .put(target, new Reading.NotRead<>(failed.why(), failed.result()));
+            } else {
+                visit.orElseThrow().ifPresent(report -> reports.put(target, report));
+            }
+        });
+        return reports.isEmpty() ? silent : reports;
     }
 
     private static Optional<Reading<VolumeReport>> volumes(
@@ -105,7 +114,18 @@ final class EnvironmentProbe {
         Reading<NodeBasics> node =
                 new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
         if (!(node instanceof Reading.Read<NodeBasics> read)) {
-            return new SurveyReadings(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            // these probes need no facts, so one plan can name all that is unreadable
+            Set<Role> roles = NodeReadings.isUnreadable(node)
+                    ? cluster.node(target.node()).orElseThrow().roles()
+                    : Set.of();
+            boolean isMaster = roles.contains(OpenVStorage.MASTER);
+            return new SurveyReadings(
+                    node,
+                    readIf(isMaster || roles.contains(OpenVStorage.EXTRA), () -> new VirtualMachines(runner)
+                            .list(target)),
+                    Optional.empty(),
+                    Optional.empty(),
+                    readIf(isMaster, () -> new RabbitMq(runner).status(target)));
         }
         NodeFacts facts = read.value().facts();
         boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));

@@ -14,6 +14,7 @@ import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.UnmetPrecondit
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.LeaveOutCode;
@@ -63,6 +64,7 @@ final class PowerOffNodes implements Step {
     private final SecondDrain secondDrain;
     private final Decisions decisions;
     private final LiveObstacles obstacles;
+    private final Waits waits;
 
     PowerOffNodes(
             ShutdownRecords records,
@@ -73,7 +75,8 @@ final class PowerOffNodes implements Step {
             DrainSettings settings,
             SecondDrain secondDrain,
             Decisions decisions,
-            LiveObstacles obstacles) {
+            LiveObstacles obstacles,
+            Waits waits) {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
@@ -83,6 +86,7 @@ final class PowerOffNodes implements Step {
         this.secondDrain = secondDrain;
         this.decisions = decisions;
         this.obstacles = obstacles;
+        this.waits = waits;
     }
 
     @Override
@@ -103,7 +107,10 @@ final class PowerOffNodes implements Step {
         }
         Optional<UnmetPrecondition> owed = gate.findUnmetPrecondition(context, plan, going);
         Duration waited = context.waited();
-        if (owed.filter(UnmetPrecondition::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
+        boolean isWaiting =
+                owed.filter(UnmetPrecondition::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0;
+        waits.show(context, "uploads", isWaiting ? List.of("A new snapshot is not in the backend yet") : List.of());
+        if (isWaiting) {
             return Outcome.again(PowerWait.pauseUntilOff(waited));
         }
         if (owed.isPresent()) {

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
@@ -20,8 +21,10 @@ import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SecondFlush;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
@@ -46,6 +49,7 @@ public final class SecondDrain {
             Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
     private static final Set<String> FLUSH_STEPS =
             Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class));
+    private static final String WAIT = "late writes";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
@@ -58,6 +62,7 @@ public final class SecondDrain {
     private final GuestsOfPlan guests;
     private final SecondFlush flush;
     private final MayStop mayStop;
+    private final Waits waits;
 
     SecondDrain(
             PowerOffGate gate,
@@ -68,7 +73,8 @@ public final class SecondDrain {
             NodeReboots reboots,
             GuestsOfPlan guests,
             SecondFlush flush,
-            MayStop mayStop) {
+            MayStop mayStop,
+            Waits waits) {
         this.gate = gate;
         this.records = records;
         this.transcript = transcript;
@@ -78,6 +84,7 @@ public final class SecondDrain {
         this.guests = guests;
         this.flush = flush;
         this.mayStop = mayStop;
+        this.waits = waits;
     }
 
     /** Returns the outcome of the asking step while there is work to do; otherwise empty. */
@@ -107,7 +114,11 @@ public final class SecondDrain {
         excused.addAll(consents.of(runId, firstFlush).covered());
         boolean isAfterQuestion =
                 !recovered.isEmpty() || decisions.latestAbout(runId, STEPS).isPresent();
-        return new Round(context, step, plan, going, excused).play(isPatched, isAfterQuestion);
+        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).play(isPatched, isAfterQuestion);
+        if (outcome.filter(Outcome.Again.class::isInstance).isEmpty()) {
+            waits.show(context, WAIT, List.of());
+        }
+        return outcome;
     }
 
     /** The nodes that a person skipped in the drain and that answer again. They would go off without a flush. */
@@ -177,11 +188,13 @@ public final class SecondDrain {
             List<String> names =
                     running.asPlanned().stream().map(MachineToStop::name).toList();
             return asked instanceof Outcome.Done
-                    ? waitFor(Failure.of(
-                            GUESTS_MAY_RUN,
-                            step,
-                            "Virtual machines were asked to shut down again, and still run: %s."
-                                    .formatted(String.join(", ", names))))
+                    ? waitFor(
+                            "Not shut down yet: " + String.join(", ", names),
+                            Failure.of(
+                                    GUESTS_MAY_RUN,
+                                    step,
+                                    "Virtual machines were asked to shut down again, and still run: %s."
+                                            .formatted(String.join(", ", names))))
                     : asked;
         }
 
@@ -202,11 +215,16 @@ public final class SecondDrain {
                 records.change(context.runId(), record -> record.withSecondFlush(next));
                 context.note("The volumes were flushed again.");
             }
-            return unfinished.map(this::waitFor);
+            return unfinished.map(failure -> waitFor(
+                    "The second flush has not finished, so %s must stay up".formatted(Naming.all(going)), failure));
         }
 
-        private Outcome waitFor(Failure atTimeout) {
+        private Outcome waitFor(String obstacle, Failure atTimeout) {
+            if (OpenVStorageFailureReason.OUTPUT_UNREADABLE.code().equals(atTimeout.code())) {
+                return Outcome.disturbed(aboutGoing(atTimeout));
+            }
             if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+                waits.show(context, WAIT, List.of(obstacle));
                 return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
             }
             flush.deleteSnapshots(context, step, plan, excused)

@@ -1,16 +1,22 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.Pauses;
@@ -20,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** A lagging log does not fail the health check, so the guests need not wait for it. The next node must. */
@@ -47,18 +54,21 @@ final class WaitUntilAsBefore implements Step {
     private final ChangesInEffect changes;
     private final ShutdownRecords records;
     private final NewPlans plans;
+    private final Waits waits;
 
     WaitUntilAsBefore(
             EnvironmentProbe probe,
             RecordPerRun<HealthRecord> healthRecords,
             ChangesInEffect changes,
             ShutdownRecords records,
-            NewPlans plans) {
+            NewPlans plans,
+            Waits waits) {
         this.probe = probe;
         this.healthRecords = healthRecords;
         this.changes = changes;
         this.records = records;
         this.plans = plans;
+        this.waits = waits;
     }
 
     @Override
@@ -67,14 +77,24 @@ final class WaitUntilAsBefore implements Step {
         if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
-        VolumeSample now = probe.listVolumes(context.cluster(), context);
+        Map<Target, Reading<VolumeReport>> reports = probe.listVolumes(context.cluster(), context);
+        Map<Target, String> unreadable = NodeReadings.unreadable(reports);
+        VolumeSample now = Flush.sample(reports);
         List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
         List<String> lost = Dtl.lost(now, hadLog(context, before));
         boolean asBefore = behind.isEmpty() && lost.isEmpty();
-        if (!asBefore
-                && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+        boolean isWaiting = !asBefore
+                && (unreadable.isEmpty() || context.round() < Waits.RETRIES_IF_UNREADABLE)
+                && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0;
+        List<String> awaited = Stream.concat(behind.stream(), lost.stream())
+                .map(name ->
+                        before.plan().disks().getOrDefault(name, name) + ": no transaction log is known to be in sync")
+                .toList();
+        waits.show(context, "transaction logs", isWaiting ? awaited : List.of());
+        if (isWaiting) {
             return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
         }
+        unreadable.forEach((node, why) -> context.note(node.node() + ": " + why));
         changes.logsLost(context, before.plan().server(), lost);
         changes.closeLogs(context, now);
         if (!behind.isEmpty()) {

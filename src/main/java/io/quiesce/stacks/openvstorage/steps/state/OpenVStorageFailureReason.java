@@ -12,6 +12,8 @@ public enum OpenVStorageFailureReason implements FailureReason {
     GUESTS_NOT_STARTED,
     /** Virtual machines do not run after their start. */
     GUESTS_NOT_RUNNING,
+    /** A node answers in a form that Quiesce does not understand. */
+    OUTPUT_UNREADABLE,
     /** No node could list the volumes of a vPool. */
     VPOOL_NOT_LISTED,
     /** Volumes are in a state in which they cannot be flushed. */

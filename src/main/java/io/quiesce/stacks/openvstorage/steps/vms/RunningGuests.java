@@ -39,7 +39,8 @@ public record RunningGuests(
         List<Target> up = nodes(plan, leftOut);
         Map<Target, Reading<MachineListing>> readings = up.isEmpty()
                 ? Map.of()
-                : context.fanOut().over(up, target -> new VirtualMachines(context.runner()).list(target));
+                : context.fanOut()
+                        .over(up, target -> Reading.readable(() -> new VirtualMachines(context.runner()).list(target)));
         Map<Target, List<VirtualMachine>> running = new TreeMap<>();
         Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
         readings.forEach((target, reading) -> {

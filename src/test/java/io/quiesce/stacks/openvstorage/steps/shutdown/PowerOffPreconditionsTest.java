@@ -248,7 +248,7 @@ class PowerOffPreconditionsTest {
 
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
-        VirtualMachine web = new VirtualMachine("web", Optional.of("1-2-3"), DomainState.RUNNING, false, false);
+        VirtualMachine web = new VirtualMachine("web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false);
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().first(seen))

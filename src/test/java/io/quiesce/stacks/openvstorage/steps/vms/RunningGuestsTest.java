@@ -27,7 +27,7 @@ class RunningGuestsTest {
 
     /** One machine runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
     private static final RunningGuests SEEN = new RunningGuests(
-            Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false))),
+            Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false))),
             Map.of(
                     E2, new NotRead<>("libvirt did not answer", new Exited(1, Output.EMPTY, Output.EMPTY)),
                     M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))));

@@ -1,0 +1,54 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.basics.Excerpt;
+import io.quiesce.core.basics.SecretMask;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Shows on a run's page what a polling step waits for. A wait that never began leaves no trace. Thread-safe. */
+@Component
+public final class Waits {
+
+    /** How often a wait polls again before it gives up on unreadable output. */
+    public static final int RETRIES_IF_UNREADABLE = 3;
+
+    private static final Duration REFRESH = Duration.ofSeconds(30);
+    private static final int MAX_NAMED = 3;
+    private static final int MAX_CHARACTERS = 600;
+
+    private final Transcript transcript;
+
+    Waits(Transcript transcript) {
+        this.transcript = transcript;
+    }
+
+    /**
+     * Stores the state of a wait as a sample.
+     *
+     * @param unit what is counted, in the plural; also the name of the wait
+     * @param obstacles a sentence without a full stop for each thing that is awaited; empty once the wait is over
+     */
+    public void show(StepContext context, String unit, List<String> obstacles) {
+        String more = obstacles.size() > MAX_NAMED ? "; and %d more".formatted(obstacles.size() - MAX_NAMED) : "";
+        String named = obstacles.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
+        String sentence = obstacles.isEmpty()
+                ? "The run no longer waits"
+                : Excerpt.of(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
+        Optional<Sample> last =
+                transcript.samples(context.runId(), unit).stream().reduce((earlier, later) -> later);
+        boolean isShown = last.map(sample -> sample.sentence().equals(sentence)
+                        && (obstacles.isEmpty() || sample.at().plus(REFRESH).isAfter(context.now())))
+                .orElse(obstacles.isEmpty());
+        if (!isShown) {
+            long total = Math.max(obstacles.size(), last.map(Sample::total).orElse(0L));
+            transcript.recordSample(
+                    context.runId(), unit, new Sample(context.now(), obstacles.size(), total, unit, "[]", sentence));
+        }
+    }
+}
