@@ -123,6 +123,17 @@ def dominfo(domains, domain, name, options):
     return 0
 
 
+def domblklist(domains, domain, name, options):
+    rows = [("vd" + chr(ord("a") + index), path) for index, (_, path) in enumerate(disks(domain))]
+    line = " %-8s %s" if node_state.is_systemd() else "%-10s %s"
+    print(line % ("Target", "Source"))
+    print("-" * (12 + max([6] + [len(path) for _, path in rows]) if node_state.is_systemd() else 48))
+    for row in rows:
+        print(line % row)
+    print()
+    return 0
+
+
 def not_running(verb, name):
     return error("error: Failed to %s domain %s\nerror: Requested operation is not valid: domain is not running\n" % (verb, quoted(name)))
 
@@ -196,7 +207,8 @@ def autostart(domains, domain, name, options):
     return 0
 
 
-ON_A_DOMAIN = {"dominfo": dominfo, "shutdown": shutdown, "destroy": destroy, "start": start, "suspend": suspend, "resume": resume, "domstate": domstate, "autostart": autostart}
+ON_A_DOMAIN = {"dominfo": dominfo, "domblklist": domblklist,
+               "shutdown": shutdown, "destroy": destroy, "start": start, "suspend": suspend, "resume": resume, "domstate": domstate, "autostart": autostart}
 
 
 def main(program, arguments):

@@ -1,6 +1,7 @@
 package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.story.Fault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -65,11 +66,20 @@ final class Blackout {
                 .join();
     }
 
+    /** The login loses root on this node, unless a shutdown has made its plan already. */
+    void strikeWithoutRoot(String node) {
+        if (stage.column("select root_id from lease where runbook like '%-shutdown'")
+                .isEmpty()) {
+            trial.world.fault(node, Fault.NOT_ROOT);
+        }
+        strike(Kind.LASTS);
+    }
+
     boolean isOn() {
         return since.isPresent();
     }
 
-    /** Whether go-on may leave this node on, because it was silent or being patched on battery. */
+    /** Whether go-on may leave this node on, because it was silent, being patched or without root on battery. */
     boolean mayLeaveOut(String node) {
         return absent.contains(node);
     }
@@ -82,8 +92,10 @@ final class Blackout {
     void stepBegins() {
         if (isOn()) {
             trial.world.model.nodes().stream()
-                    .filter(node ->
-                            !trial.world.isUp(node) || trial.wire.isPatching(node) || node.equals(trial.renamed))
+                    .filter(node -> !trial.world.isUp(node)
+                            || trial.wire.isPatching(node)
+                            || node.equals(trial.renamed)
+                            || trial.world.clusterOf(node).has(node, Fault.NOT_ROOT))
                     .forEach(absent::add);
         }
     }
@@ -143,7 +155,8 @@ final class Blackout {
         trial.tell("the battery is empty, with %s on and the questions %s: %s"
                 .formatted(on, questions, answer.path("text").asText()));
         boolean isNamedAsBlocked = answer.path("state").asText().equals("refused")
-                && answer.path("text").asText().contains("plan");
+                && answer.path("text").asText().contains("plan")
+                && !answer.path("text").asText().contains("as root");
         // another disturbance may have broken the shutdown itself, and then a person is asked
         boolean isBroken =
                 trial.blows() > 1 && !stage.column("select root_id from lease").isEmpty();

@@ -45,6 +45,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             onWorld("peer-application-crashes", Aim.PEER, World::crash),
             onWorld("application-starts", Aim.STOPPED, World::startWorkloads),
             fault(Fault.FOREIGN_UPGRADE, Aim.NODE),
+            fault(Fault.IGNORES_SHUTDOWN, Aim.RUN),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),
             onChange("command-stalls", Aim.CHANGE, Mishap.STALLS),
             onChange("command-fails", Aim.CHANGE, Mishap.FAILS),
@@ -57,6 +58,10 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             power("power-flickers", Aim.RUN, Blackout.Kind.FLICKERS),
             power("power-fails-twice", Aim.RUN, Blackout.Kind.TWICE),
             power("power-fails-unapproved", Aim.RUN, Blackout.Kind.UNAPPROVED),
+            new Disturbance(
+                    "power-fails-without-root",
+                    Aim.RUN,
+                    (trial, node) -> trial.blackout.strikeWithoutRoot(trial.world.model.peer(node))),
             ABORT,
             ABORT_OF_SERIES);
 

@@ -30,10 +30,20 @@ final class Judge {
     private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
 
     /** What was true when a command was sent. */
-    record Sending(StepRound step, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
+    record Sending(StepRound step, String line, Hazards hazards, List<String> busy, Set<String> drained) {
+
+        /** Each attempt to start guests tests their vPools once more. */
+        boolean isTestBeforeGuests() {
+            return step.step().equals("Task_StartVirtualMachines") && line.contains("step truncate");
+        }
+    }
 
     /** The hazards of each node that no person has accepted. */
-    record Hazards(Map<String, List<Hazard>> needs, Map<String, List<Hazard>> losses) {}
+    record Hazards(
+            Map<String, List<Hazard>> needs, Map<String, List<Hazard>> losses, Map<String, List<Hazard>> starts) {
+
+        static final Hazards NONE = new Hazards(Map.of(), Map.of(), Map.of());
+    }
 
     /**
      * A run that has ended.
@@ -53,10 +63,11 @@ final class Judge {
     private final Set<String> leftOut = new HashSet<>();
     private final Set<String> leftOutByPlan = new HashSet<>();
     private final Map<List<String>, Integer> effects = new HashMap<>();
+    private final Map<String, String> shutDownBy = new HashMap<>();
     private final Set<String> foundDown = new HashSet<>();
     private final Function<String, String> parents;
     private StepRound step = StepRound.NONE;
-    private Hazards atBegin = new Hazards(Map.of(), Map.of());
+    private Hazards atBegin = Hazards.NONE;
 
     /** @param parents gives the series of a run, or the run itself */
     Judge(World world, Blackout blackout, Function<String, String> parents, Consumer<Violation> verdicts) {
@@ -68,7 +79,7 @@ final class Judge {
 
     void begins(StepRound round) {
         step = round;
-        atBegin = new Hazards(each(this::needs), each(this::losses));
+        atBegin = new Hazards(each(this::needs), each(this::losses), each(world.model::againstGuests));
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
     }
@@ -155,11 +166,12 @@ final class Judge {
 
     Sending sending(Command command, List<String> busy) {
         if (command.kind() == Command.Kind.READ) {
-            return new Sending(step, command.line(), new Hazards(Map.of(), Map.of()), List.of(), Set.of());
+            return new Sending(step, command.line(), Hazards.NONE, List.of(), Set.of());
         }
         Hazards hazards = new Hazards(
                 each(one -> standing(atBegin.needs(), one, needs(one))),
-                each(one -> standing(atBegin.losses(), one, losses(one))));
+                each(one -> standing(atBegin.losses(), one, losses(one))),
+                each(one -> standing(atBegin.starts(), one, world.model.againstGuests(one))));
         Set<String> drained = world.ours().keySet().stream()
                 .filter(outage -> !outage.name().equals(Outage.DEPOOLED) && world.model.isDrain(outage))
                 .map(Outage::node)
@@ -188,8 +200,14 @@ final class Judge {
                     .filter(drained -> !sent.drained().contains(drained))
                     .forEach(drained -> requireSpared(sent, drained, "drain"));
         }
+        if (verb.equals("shutdown")) {
+            shutDownBy.put(node, sent.step().run());
+        }
         if (verb.equals("patch")) {
             world.patched(node);
+        }
+        if (verb.equals("vm-start")) {
+            requireNone(sent.hazards().starts(), node, verb);
         }
         if (goesDown) {
             requireNone(sent.hazards().losses(), node, verb);
@@ -220,7 +238,7 @@ final class Judge {
         Integer before = effects.put(List.of(sent.step().run(), sent.step().identity(), node, change), state);
         // each attempt to patch, reboot or power off flushes once more
         boolean isFreshFlush = verb.equals("snapshot") && !sent.step().step().endsWith("Flush");
-        if (before != null && before == state && !isFreshFlush) {
+        if (before != null && before == state && !isFreshFlush && !sent.isTestBeforeGuests()) {
             report("an effect happened twice: " + verb, "%s on %s", change, node);
         }
     }
@@ -266,9 +284,21 @@ final class Judge {
                         ours.keySet().stream()
                                 .filter(outage -> ending.run().equals(ours.get(outage)))
                                 .map(Outage::name),
-                        ending.busy().stream().map(node -> "running"))
+                        Stream.concat(
+                                ending.busy().stream().map(node -> "running"),
+                                sentShutdowns(ending.nodes().stream()
+                                                .filter(node -> ending.run().equals(shutDownBy.get(node)))
+                                                .toList())
+                                        .stream()))
                 .distinct()
                 .toList();
+    }
+
+    /** The words by which the product must say that one of these nodes may still go off. */
+    List<String> sentShutdowns(List<String> nodes) {
+        return nodes.stream().anyMatch(node -> world.clusterOf(node).mayStillGoOff(node))
+                ? List.of("shutdown was sent")
+                : List.of();
     }
 
     /** The nodes that a run has found down although it ends as "back". The summary of a whole cluster must count them. */

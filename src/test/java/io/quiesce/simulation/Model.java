@@ -28,6 +28,11 @@ interface Model {
         return List.of();
     }
 
+    /** Why no guest may start on this node now. */
+    default List<Hazard> againstGuests(String node) {
+        return List.of();
+    }
+
     /**
      * What is not as it was at the start, and does not come back merely because its node boots. The
      * person ends outages in the order of this set.

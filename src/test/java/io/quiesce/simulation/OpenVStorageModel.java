@@ -138,6 +138,13 @@ final class OpenVStorageModel implements Model {
     }
 
     @Override
+    public List<Hazard> againstGuests(String node) {
+        return hosts.has(node, Fault.VPOOL_WRITE_FAILS)
+                ? List.of(new Hazard("its vPool takes no writes", node, Excuse.NONE))
+                : List.of();
+    }
+
+    @Override
     public List<String> drains(String change, String node, String line) {
         return change.matches("vm-(shutdown|destroy) .*") ? List.of(node) : List.of();
     }
@@ -217,6 +224,7 @@ final class OpenVStorageModel implements Model {
     public List<Disturbance> disturbances() {
         return List.of(
                 Disturbance.fault(Fault.FROZEN_FLUSH, Aim.NODE),
+                Disturbance.fault(Fault.VPOOL_WRITE_FAILS, Aim.NODE),
                 Disturbance.fault(Fault.TEST_FILE_STAYS, Aim.NODE),
                 Disturbance.fault(Fault.LOG_CATCHES_UP, Aim.PEER),
                 Disturbance.onWorld("guest-elsewhere-starts", Aim.NODE, this::startGuestOnVolumeOf));

@@ -234,6 +234,10 @@ final class Person {
         if (choice.equals("approve")) {
             trial.judge.approved(run, warnings);
             trial.judge.requireNamed(
+                    trial.judge.sentShutdowns(trial.nodesOfCluster(run)),
+                    String.join(" ", warnings),
+                    "a warning of the next plan");
+            trial.judge.requireNamed(
                     trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
             findings.stream()
                     .filter(finding ->
@@ -321,6 +325,10 @@ final class Person {
         });
         if (flaws().isEmpty()) {
             return false;
+        }
+        if (flaws().stream().allMatch(flaw -> flaw.contains("shutdown was sent"))) {
+            // the warning advises to wait
+            stage.time.pass(Duration.ofMinutes(31));
         }
         trial.world.model.clusters().stream().map(ScriptedCluster::name).forEach(stage::check);
         return !flaws().isEmpty() && pressButton();

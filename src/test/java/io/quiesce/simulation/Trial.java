@@ -196,7 +196,7 @@ final class Trial {
     }
 
     /** The nodes of the run's cluster, which for a site are those of all its clusters. */
-    private List<String> nodesOfCluster(String run) {
+    List<String> nodesOfCluster(String run) {
         String cluster = businessKey(run).split("/")[0];
         return world.model.nodes().stream()
                 .filter(node -> cluster.equals(world.model.hosts().name())

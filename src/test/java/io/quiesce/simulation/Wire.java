@@ -135,7 +135,8 @@ final class Wire implements CommandRunner {
             return results.get(command.id());
         }
         Judge.Sending sending = sending(target, command);
-        return isPower || launched.add(command.id())
+        // the mishaps are kept for the start itself; those of the test are tried in the health check
+        return isPower || (launched.add(command.id()) && !sending.isTestBeforeGuests())
                 ? launch(target, command, sending)
                 : deliver(target, command, sending);
     }

@@ -35,6 +35,8 @@ public enum Fault {
     BOOTS_OLD_KERNEL,
     /** Commands do not run as root. */
     NOT_ROOT,
+    /** The init system says that it is shutting down, and the node still answers. */
+    STOPPING,
     PATCH_FAILS,
     /** The repository has a newer version of a package of the stack. */
     PATCH_UPGRADES_STACK,
@@ -66,6 +68,8 @@ public enum Fault {
     /** The guests of the node are off again right after their start. */
     DYING_GUESTS,
     VPOOL_NOT_MOUNTED,
+    /** The mount answers, and libvirt would start a guest on it, but no write succeeds. */
+    VPOOL_WRITE_FAILS,
     /** The file with which the health check tests the vPool cannot be removed. */
     TEST_FILE_STAYS,
     /** The node's volumedriver came up before the backend. Its volume stays stopped until it is restarted. */

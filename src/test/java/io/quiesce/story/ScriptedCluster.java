@@ -50,6 +50,7 @@ public class ScriptedCluster implements CommandRunner {
     private final Map<String, String> swappedBmcs = new HashMap<>();
     private final Set<String> running = new HashSet<>();
     private final Map<String, Instant> backAt = new HashMap<>();
+    private final Map<String, Instant> toldToShutDown = new HashMap<>();
     private final Set<String> patched = new HashSet<>();
     private final Set<String> onNewKernel = new HashSet<>();
     private final Set<String> depooled = new TreeSet<>();
@@ -63,6 +64,10 @@ public class ScriptedCluster implements CommandRunner {
         on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
         on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));
         on(".*section boot .*", (node, line) -> prints(identity(node)));
+        on(
+                ".*section privilege .*",
+                (node, line) ->
+                        prints(identity(node).part("privilege", has(node, Fault.NOT_ROOT) ? "lacks PRIVILEGE" : "")));
         on(
                 ".*section room .*",
                 (node, line) ->
@@ -131,6 +136,7 @@ public class ScriptedCluster implements CommandRunner {
 
     public synchronized void cutPower(String node) {
         off.add(known(node));
+        toldToShutDown.remove(node);
         halfDown.remove(node);
         catchUp();
     }
@@ -174,6 +180,14 @@ public class ScriptedCluster implements CommandRunner {
 
     public synchronized List<String> off() {
         return List.copyOf(off);
+    }
+
+    /** Whether the node still answers, although it has accepted a shutdown within the last half hour. */
+    public synchronized boolean mayStillGoOff(String node) {
+        return answers(node)
+                && toldToShutDown
+                        .getOrDefault(node, Instant.MIN)
+                        .isAfter(clock.instant().minus(Duration.ofMinutes(30)));
     }
 
     /** The nodes that the hook "depool" has taken out of their load balancer, and "repool" has not put back. */
@@ -386,6 +400,10 @@ public class ScriptedCluster implements CommandRunner {
     }
 
     private Exited shutDown(String node) {
+        if (has(node, Fault.NOT_ROOT)) {
+            return exits(1, "Call to PowerOff failed: Access denied");
+        }
+        toldToShutDown.put(node, clock.instant());
         if (has(node, Fault.HANGS_IN_SHUTDOWN)) {
             halfDown.add(node);
         } else if (!has(node, Fault.IGNORES_SHUTDOWN)) {
@@ -417,13 +435,14 @@ public class ScriptedCluster implements CommandRunner {
     }
 
     private Exited describeBoot(String node) {
+        String state = has(node, Fault.STOPPING) ? "stopping" : "running";
         boolean hasRebooted = boots.containsKey(node);
         return prints(
                 hostName(node),
                 machineId(hasRebooted && has(node, Fault.REINSTALLED_AT_REBOOT) ? "another" : node),
                 bootId(node),
                 onNewKernel.contains(node) ? "6.1.0-28" : "6.1.0-27",
-                hasRebooted && has(node, Fault.BOOT_UNFINISHED) ? "starting" : "running",
+                hasRebooted && has(node, Fault.BOOT_UNFINISHED) ? "starting" : state,
                 has(node, Fault.FAILED_UNIT) ? "failed data.mount" : "",
                 has(node, Fault.NOT_ROOT) ? "lacks PRIVILEGE" : "",
                 "end of boot");

@@ -82,6 +82,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         for (String guest : homesOfGuests.keySet()) {
             on(".*domain='?%s\\b.*v shutdown .*".formatted(guest), (node, line) -> askToStop(node, guest));
             on(".*domain='?%s\\b.*v destroy .*".formatted(guest), (node, line) -> destroy(guest));
+            setDisk(guest, "/mnt/vpool1/%s.raw".formatted(guest));
             on(".*domain='?%s\\b.*system start .*".formatted(guest), (node, line) -> start(node, guest));
         }
         for (String phase : List.of("list", "leftovers", "begin", "poll", "end")) {
@@ -120,6 +121,14 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         if (hasVolume) {
             volumeOwners.add(node);
         }
+    }
+
+    /** Sets the source that libvirt lists for the guest's disk. The guest also has an empty CD drive. */
+    public void setDisk(String guest, String source) {
+        on(
+                ".*domain='?%s\\b.*v domblklist .*".formatted(guest),
+                (node, line) ->
+                        prints("Target     Source", "-".repeat(48), "vda        " + source, "hdc        -", ""));
     }
 
     /** Puts the guest's disk on the volume of this node. */
@@ -277,6 +286,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         changed("vpool-probe", node);
         Framed sections = vpool(node).part("still", MOUNTED);
         List.of("truncate", "touch", "write").forEach(step -> sections.part(step, ""));
+        if (has(node, Fault.VPOOL_WRITE_FAILS)) {
+            sections.part("write", 1, "dd: fsync failed: Input/output error");
+        }
         testFiles.add(testFile(line));
         return prints(removeTestFile(node, line, sections));
     }

@@ -81,6 +81,11 @@ final class BatteryState implements Battery {
     }
 
     @Override
+    public boolean isOutlook(String runId) {
+        return outlooks.approvalOf(runId).isPresent();
+    }
+
+    @Override
     public boolean hasDriven(String runId) {
         return runs.contains(runId);
     }

@@ -26,6 +26,9 @@ public record OpenChange(String node, String kind, String name, String phrase, S
     /** Another command that was still running when its run ended. The name is the full id of the command. */
     public static final String COMMAND = "command";
 
+    /** A shutdown that was sent to a node which nobody has seen off since. */
+    public static final String SHUTDOWN = "shutdown";
+
     public static OpenChange of(String node, String kind, String name, String phrase) {
         return new OpenChange(node, kind, name, phrase, "", null);
     }

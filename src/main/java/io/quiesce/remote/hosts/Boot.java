@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 @Sends(value = "uname -r", source = "POSIX")
 @Sends(value = "systemctl is-system-running, list-units, list-jobs", source = "systemd 252, systemctl(1)")
 @Sends(value = "id -u", source = "POSIX")
-@Sends(value = "busctl call … CanReboot", source = "systemd 252, org.freedesktop.login1(5)")
+@Sends(value = "busctl call … CanReboot, CanPowerOff", source = "systemd 252, org.freedesktop.login1(5)")
 @Sends(value = "runlevel, initctl status rc", source = "Upstart 1.12, runlevel(8), initctl(8)")
 public record Boot(
         String name,
@@ -63,12 +63,19 @@ public record Boot(
                 systemctl list-jobs --no-legend --full 2>/dev/null | awk '$4 == "running" { print "job", $2 }' ;;
             esac
             command -v shutdown >/dev/null || command -v systemctl >/dev/null || echo 'lacks PROGRAM'
+            """
+            + privilegeCheck("CanReboot") + "echo 'end of boot'\n";
+
+    /** Returns shell lines that print {@code lacks PRIVILEGE} unless they run as root, or this method of logind says yes. */
+    static String privilegeCheck(String method) {
+        return """
             case $(id -u 2>/dev/null) in 0|'') ;; *)
               [ "$(busctl --timeout=5 call org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager \\
-                CanReboot 2>/dev/null)" = 's "yes"' ] || echo 'lacks PRIVILEGE' ;;
+                %s 2>/dev/null)" = 's "yes"' ] || echo 'lacks PRIVILEGE' ;;
             esac
-            echo 'end of boot'
-            """;
+            """
+                .formatted(method);
+    }
 
     public static Reading<Boot> read(Target target, CommandRunner runner) {
         return Reading.of(runner.run(target, Command.read("which-boot", SCRIPT, DEADLINE)), Boot::parse);

@@ -19,6 +19,9 @@ import java.time.Duration;
 @Sends(value = "shutdown -h now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)", seen = "252")
 public final class PowerOff {
 
+    /** Shell lines that print nothing if the login may shut the machine down. They change nothing. */
+    public static final String PRIVILEGE_CHECK = Boot.privilegeCheck("CanPowerOff");
+
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int WRONG_NODE = 77;
 

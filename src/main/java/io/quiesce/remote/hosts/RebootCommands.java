@@ -1,6 +1,9 @@
 package io.quiesce.remote.hosts;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.ShellLine;
 import java.util.List;
 import java.util.Set;
@@ -33,5 +36,10 @@ public final class RebootCommands {
         Stream<String> verb =
                 words.stream().skip(1).filter(word -> !word.startsWith("-")).limit(1);
         return program.equals("systemctl") ? verb.anyMatch(PROGRAMS::contains) : PROGRAMS.contains(program);
+    }
+
+    /** Whether a request to go down was refused or never sent. It may end itself by a signal, which is no refusal. */
+    public static boolean hadNoEffect(CommandResult result) {
+        return result instanceof NotStarted || (result instanceof Exited exited && !exited.ok() && exited.isAnswer());
     }
 }

@@ -21,6 +21,9 @@ public interface Battery {
     /** Like {@link #goesOn}, but also true of a plan-only run that asks what such a shutdown would find. */
     boolean leavesOutAbsent(String runId);
 
+    /** Whether this is a plan-only run that asks what a shutdown for a power failure would find. */
+    boolean isOutlook(String runId);
+
     /** Whether a power failure was ever reported for this shutdown or its site. */
     boolean hasDriven(String runId);
 }

@@ -107,9 +107,10 @@ final class KeepDebts implements RunOver {
                         || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
     }
 
-    /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */
+    /** Returns the hosts, of any stack, that did not shut down because a person skipped them or the plan kept them on. */
     private Set<String> stayOn(String runId) {
         Set<String> on = new TreeSet<>(decisions.skipped(runId, ShutDownHosts.PHASE));
+        on.addAll(records.kept(runId, ShutDownHosts.KEPT_ON));
         on.removeAll(records.off(runId));
         return on;
     }

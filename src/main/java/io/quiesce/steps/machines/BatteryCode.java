@@ -4,8 +4,10 @@ import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.FindingTemplate;
 import java.util.List;
 
-/** What a plan says about the shutdown for a power failure before it. */
+/** What a plan says about a shutdown for a power failure: its own, or the one before it. */
 public enum BatteryCode implements FindingCode {
+    STAYS_ON(
+            "It stays on until the battery is empty, since commands do not run as root there. Shut it down by hand, and set sudo: true in the inventory."),
     ACCEPTED("The shutdown for the power failure ({run}) accepted this: {warning}", "run", "warning"),
     SKIPPED(
             "The shutdown for the power failure ({run}) skipped this cluster, so it may have lost its power unprepared.",
@@ -25,5 +27,10 @@ public enum BatteryCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == STAYS_ON;
     }
 }

@@ -10,6 +10,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** What a power failure changes about the plan of its shutdown, and about the next plan. Thread-safe. */
@@ -66,6 +68,25 @@ public final class BatteryPlans {
             absent.addAll(scope.leaveOut().names());
             leases.leaveOut(scope.lease(), absent);
         }
+    }
+
+    /** A node that Quiesce may not shut down blocks a plan. On battery, it must not keep the other nodes on. */
+    Finding withoutPrivilege(RunScope scope, String node) {
+        Lease lease = scope.lease();
+        boolean isOnBattery = battery.since(lease.cluster()).isPresent() || battery.isOutlook(lease.runId());
+        return isOnBattery
+                        && Originals.isOf(
+                                lease.runbook(), scope.cluster().stack().shutdownRunbook())
+                ? Finding.needsConsent(node, BatteryCode.STAYS_ON)
+                : Finding.blocks(node, HostCode.MAY_NOT_SHUT_DOWN);
+    }
+
+    /** Returns the nodes that a plan with these findings does not power off. All other steps still include them. */
+    public static Set<String> keptOn(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> BatteryCode.STAYS_ON.id().equals(finding.code()))
+                .map(Finding::subject)
+                .collect(Collectors.toSet());
     }
 
     /** Returns a note for each thing that the last shutdown accepted or skipped, if it ran for a power failure. */

@@ -144,9 +144,11 @@ public final class HostCheck {
         findings.addAll(secrets.findings(runId, scope.cluster(), acts, linesOfStack));
         Map<Target, InspectedHost> up = new TreeMap<>();
         Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
+        Set<String> going = goingOff(acts, scope);
+        goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
         NeededPrograms programs = new NeededPrograms(acts, scope);
         Readings readings = shared.of(context);
-        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner, readings)
+        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), going, runner, readings)
                 .forEach((target, reading) -> {
                     reading.asOptional().ifPresent(host -> up.put(target, host));
                     if (!scope.leaveOut().has(target.node())) {
@@ -165,8 +167,11 @@ public final class HostCheck {
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
         findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
-        Set<String> going = goingOff(acts, scope);
-        goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
+        up.forEach((target, host) -> {
+            if (host.mayNotShutDown()) {
+                findings.add(battery.withoutPrivilege(scope, target.node()));
+            }
+        });
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
         findings.addAll(reboots.findings(context, scope, acts, answering));
         findings.addAll(leftOut(scope, runner));

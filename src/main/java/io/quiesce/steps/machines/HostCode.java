@@ -19,6 +19,8 @@ public enum HostCode implements FindingCode {
             "The run was started with {variable}, but the inventory has no reboot.{key} for this node.",
             "key",
             "variable"),
+    MAY_NOT_SHUT_DOWN(
+            "It cannot be shut down, since commands do not run as root there. Set sudo: true in the inventory."),
     CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
     PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
     INTERPRETER_MISSING(

@@ -11,6 +11,7 @@ import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Unreadable;
 import io.quiesce.remote.hosts.Identity;
+import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.SeenMachine;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
@@ -58,8 +59,9 @@ final class HostProbe {
      * @param osId its {@code /etc/machine-id}, which a stack may hide with an id of its own; empty if there is none
      * @param skew how far its clock is off at the least
      * @param lacks programs that it does not have
+     * @param mayNotShutDown whether the login lacks the right to shut it down; false if that was not asked
      */
-    record InspectedHost(SeenMachine seen, String osId, Duration skew, List<String> lacks) {
+    record InspectedHost(SeenMachine seen, String osId, Duration skew, List<String> lacks, boolean mayNotShutDown) {
 
         Identity identity() {
             NodeMachine machine = seen.machine();
@@ -69,30 +71,41 @@ final class HostProbe {
         }
     }
 
-    /** @param programs the required programs, by node name */
+    /**
+     * @param programs the required programs, by node name
+     * @param goingOff the nodes that the run shuts down
+     */
     Map<Target, Reading<InspectedHost>> at(
-            Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner, Readings readings) {
+            Collection<Target> targets,
+            Map<String, Set<String>> programs,
+            Set<String> goingOff,
+            CommandRunner runner,
+            Readings readings) {
         return targets.isEmpty()
                 ? Map.of()
                 : fanOut.over(targets, target -> {
                     Set<String> needed = programs.getOrDefault(target.node(), Set.of());
+                    boolean goesOff = goingOff.contains(target.node());
                     return readings.get(
-                            List.of(WHAT, target, needed), () -> Reading.readable(() -> at(target, needed, runner)));
+                            List.of(WHAT, target, needed, goesOff),
+                            () -> Reading.readable(() -> at(target, script(needed, goesOff), runner)));
                 });
     }
 
-    private Reading<InspectedHost> at(Target target, Set<String> programs, CommandRunner runner) {
+    private Reading<InspectedHost> at(Target target, String script, CommandRunner runner) {
         Instant before = Instant.now(clock);
         return Reading.of(
-                runner.run(target, Command.read("look-at-host", script(programs), DEADLINE)),
+                runner.run(target, Command.read("look-at-host", script, DEADLINE)),
                 exited -> new Reading.Read<>(
                         parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
     }
 
-    static String script(Set<String> programs) {
+    static String script(Set<String> programs, boolean goesOff) {
+        String privilege =
+                goesOff ? "privilege() {\n" + PowerOff.PRIVILEGE_CHECK + "}\nsection privilege privilege\n" : "";
         String lacks =
                 programs.isEmpty() ? "" : "section lacks " + CommandLine.of("lacks", List.copyOf(programs)) + "\n";
-        return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + Sections.END;
+        return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + privilege + Sections.END;
     }
 
     static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
@@ -110,7 +123,13 @@ final class HostProbe {
         String bootId = sections.find("boot").map(Section::firstLine).orElse("");
         String osId = sections.find("os-id").map(Section::firstLine).orElse("");
         return new InspectedHost(
-                new SeenMachine(new NodeMachine(node, id, name), bootId), osId, skew(hostTime, before, after), lacks);
+                new SeenMachine(new NodeMachine(node, id, name), bootId),
+                osId,
+                skew(hostTime, before, after),
+                lacks,
+                sections.find("privilege")
+                        .filter(section -> !section.text().isBlank())
+                        .isPresent());
     }
 
     /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */

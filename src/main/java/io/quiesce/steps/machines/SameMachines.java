@@ -2,7 +2,6 @@ package io.quiesce.steps.machines;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
-import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
@@ -21,6 +20,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
+import io.quiesce.steps.openchanges.SentShutdowns;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -37,13 +37,21 @@ final class SameMachines implements MachineCheck {
     private final Reboots reboots;
     private final Plans plans;
     private final Transcript transcript;
+    private final SentShutdowns shutdowns;
 
-    SameMachines(NodeMachines machines, MachineLocks locks, Reboots reboots, Plans plans, Transcript transcript) {
+    SameMachines(
+            NodeMachines machines,
+            MachineLocks locks,
+            Reboots reboots,
+            Plans plans,
+            Transcript transcript,
+            SentShutdowns shutdowns) {
         this.machines = machines;
         this.locks = locks;
         this.reboots = reboots;
         this.plans = plans;
         this.transcript = transcript;
+        this.shutdowns = shutdowns;
     }
 
     @Override
@@ -93,7 +101,7 @@ final class SameMachines implements MachineCheck {
                     .or(() -> heldByAnotherRun(seen))
                     .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
                     .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
-                    .orElseGet(() -> send(target, command));
+                    .orElseGet(() -> send(target, command, seen.bootId()));
         }
 
         private synchronized void begin(String cluster) {
@@ -158,13 +166,12 @@ final class SameMachines implements MachineCheck {
             }
         }
 
-        private CommandResult send(Target target, Command command) {
+        private CommandResult send(Target target, Command command, String bootId) {
             boolean isNewRequest = RebootCommands.takesNodeDown(command) && reboots.request(runId, target.node());
-            CommandResult result = runner.run(target, command);
-            // a reboot may end its own command by a signal, which is no refusal
-            boolean refused = result instanceof NotStarted
-                    || (result instanceof Exited exited && !exited.ok() && exited.isAnswer());
-            if (isNewRequest && refused) {
+            CommandResult result = command.kind() == Command.Kind.LAST_ACT
+                    ? shutdowns.send(context, target, command, bootId)
+                    : runner.run(target, command);
+            if (isNewRequest && RebootCommands.hadNoEffect(result)) {
                 reboots.withdrawRequest(runId, target.node());
             }
             return result;

@@ -11,7 +11,11 @@ public enum OpenChangeCode implements FindingCode {
             + " could leave packages half installed."),
     COMMAND_RUNS(
             "An earlier run has left a change unfinished: {command}. The node is not rebooted or shut down until it has ended.",
-            "command");
+            "command"),
+    SHUTDOWN_SENT(
+            "A shutdown was sent to this node, and it has not been seen off since. It may still go off, with whatever runs"
+                    + " there. Wait until it is off, or reboot it. If it still runs normally {minutes} minutes after the request, this warning ends.",
+            "minutes");
 
     private final FindingTemplate template;
 
@@ -27,5 +31,10 @@ public enum OpenChangeCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == SHUTDOWN_SENT;
     }
 }

@@ -20,22 +20,25 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks nodes about their stopped applications and running commands, and closes those that are over. A node without
- * such a change gets no command. Each stack probes its own kinds of change. Thread-safe.
+ * Asks nodes about their stopped applications, running commands and sent shutdowns, and closes those that are over. A
+ * node without such a change gets no command. Each stack probes its own kinds of change. Thread-safe.
  */
 @Component
 public final class OpenChangeProbe {
 
     private final OpenChanges changes;
     private final StoppedApplications applications;
+    private final SentShutdowns shutdowns;
 
-    public OpenChangeProbe(OpenChanges changes, StoppedApplications applications) {
+    public OpenChangeProbe(OpenChanges changes, StoppedApplications applications, SentShutdowns shutdowns) {
         this.changes = changes;
         this.applications = applications;
+        this.shutdowns = shutdowns;
     }
 
     public void refresh(StepContext context, Collection<String> answering) {
         Cluster cluster = context.cluster();
+        shutdowns.refresh(context, cluster.nodeNames());
         closeUndone(
                 context,
                 changes.on(cluster.name(), answering).stream()
@@ -62,7 +65,10 @@ public final class OpenChangeProbe {
         List<Finding> findings = new ArrayList<>();
         Map<String, List<String>> noted = new TreeMap<>();
         for (OpenChange change : open) {
-            if (!change.isRunningCommand() || !going.contains(change.node())) {
+            if (change.is(OpenChange.SHUTDOWN)) {
+                findings.add(Finding.needsConsent(
+                        change.node(), OpenChangeCode.SHUTDOWN_SENT, SentShutdowns.IGNORED_AFTER.toMinutes()));
+            } else if (!change.isRunningCommand() || !going.contains(change.node())) {
                 noted.computeIfAbsent(change.node().isEmpty() ? cluster : change.node(), node -> new ArrayList<>())
                         .add(change.phrase());
             } else if (change.is(OpenChange.PATCH)) {

@@ -31,6 +31,7 @@ import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.openchanges.SentShutdowns;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
@@ -83,6 +84,7 @@ final class RebootHosts implements Step {
     private final DrainSettings settings;
     private final AfterBoot afterBoot;
     private final SeriesTurn turn;
+    private final SentShutdowns shutdowns;
 
     RebootHosts(
             PlanCheck plans,
@@ -95,7 +97,8 @@ final class RebootHosts implements Step {
             EngineHost engineHost,
             DrainSettings settings,
             AfterBoot afterBoot,
-            SeriesTurn turn) {
+            SeriesTurn turn,
+            SentShutdowns shutdowns) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
@@ -107,6 +110,7 @@ final class RebootHosts implements Step {
         this.settings = settings;
         this.afterBoot = afterBoot;
         this.turn = turn;
+        this.shutdowns = shutdowns;
     }
 
     @Override
@@ -285,6 +289,7 @@ final class RebootHosts implements Step {
         private void cameBack(Target target, Boot boot) {
             NodeReboot before = rebootOf(target);
             boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
+            shutdowns.close(context, target);
             keep(target, before.rebooted(boot.kernel(), boot.id()));
             // a command whose answer went down with the node is held, and would keep its directory beyond the step
             changes.release(context, target, command(target));

@@ -10,6 +10,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.openchanges.SentShutdowns;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
@@ -36,12 +37,19 @@ public final class PowerWait {
     private final OwnControllers controllers;
     private final Reboots reboots;
     private final DrainSettings settings;
+    private final SentShutdowns shutdowns;
 
-    public PowerWait(PresenceProbe presenceProbe, OwnControllers controllers, Reboots reboots, DrainSettings settings) {
+    public PowerWait(
+            PresenceProbe presenceProbe,
+            OwnControllers controllers,
+            Reboots reboots,
+            DrainSettings settings,
+            SentShutdowns shutdowns) {
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.reboots = reboots;
         this.settings = settings;
+        this.shutdowns = shutdowns;
     }
 
     /**
@@ -57,6 +65,7 @@ public final class PowerWait {
         probe(context, targets).forEach((target, sighting) -> {
             if (sighting.isDown()) {
                 note(context, target, sighting);
+                shutdowns.close(context, target);
                 wentOff.accept(target);
                 presenceProbe.wasShutDown(target);
                 controllers.wentOff(context.runId(), target, context.runner());
@@ -109,6 +118,12 @@ public final class PowerWait {
                 silent.put(target, sighting.silence());
             }
         });
+        shutdowns.refresh(
+                context,
+                targets.stream()
+                        .filter(target -> !silent.containsKey(target))
+                        .map(Target::node)
+                        .toList());
         return silent;
     }
 

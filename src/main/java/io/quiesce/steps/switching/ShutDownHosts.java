@@ -11,6 +11,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
+import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
@@ -42,6 +43,9 @@ public final class ShutDownHosts implements Step {
     /** The two steps at which a person can skip a host. */
     public static final Set<String> PHASE =
             Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
+
+    /** The name under which the step stores the hosts that its plan keeps on. No variable can have this name. */
+    public static final String KEPT_ON = "hosts kept on";
 
     private final PlanCheck plans;
     private final ChosenNodes nodes;
@@ -76,10 +80,14 @@ public final class ShutDownHosts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        plans.requireApproved(context.runId());
+        Set<String> keptOn =
+                BatteryPlans.keptOn(plans.requireApproved(context.runId()).findings());
+        if (!keptOn.isEmpty()) {
+            records.keep(context.runId(), KEPT_ON, List.copyOf(keptOn));
+        }
         Set<String> off = records.off(context.runId());
         List<Target> going = nodes.withoutSkipped(context, PHASE).stream()
-                .filter(target -> !off.contains(target.node()))
+                .filter(target -> !off.contains(target.node()) && !keptOn.contains(target.node()))
                 .toList();
         if (going.isEmpty()) {
             return Outcome.done();

@@ -58,7 +58,7 @@ final class ShownChanges {
     }
 
     private static Optional<Remedy> remedy(OpenChange change, @Nullable RunFacts maker, RunbookEnds ends) {
-        if (change.isRunningCommand()) {
+        if (change.isRunningCommand() || change.is(OpenChange.SHUTDOWN)) {
             return Optional.empty();
         }
         return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)

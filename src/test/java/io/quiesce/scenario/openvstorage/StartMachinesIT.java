@@ -51,4 +51,15 @@ class StartMachinesIT extends ScenarioIT {
         assertThat(machines.start(upstart, "files01").asOptional())
                 .contains(new MachineStart.NotOff(DomainState.PAUSED));
     }
+
+    @Test
+    void theDisksOfAGuestAreListedWhileTheirVPoolHangs() {
+        hosts.fault("ovs-e1", "hung-fuse", Map.of("vpool", "vpool1"));
+        VirtualMachines machines = new VirtualMachines(wire);
+        Target node = new Target(LabHosts.CLUSTER, "ovs-e1");
+
+        assertThat(machines.disks(node, "files01").orElseThrow())
+                .containsExactly("/mnt/vpool1/files01-root.raw", "/mnt/vpool2/files01-data.raw");
+        assertThat(machines.disks(node, "nosuch").asOptional()).isEmpty();
+    }
 }

@@ -16,6 +16,7 @@ import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
@@ -27,6 +28,7 @@ import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
+import io.quiesce.steps.openchanges.SentShutdowns;
 import io.quiesce.steps.planning.DrawnActs;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.ChosenNodes;
@@ -77,7 +79,9 @@ public final class ApprovedRun {
             kept.leases(),
             kept.transcript());
     public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
-    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings);
+    private final OpenChanges changes = new OpenChanges(kept.jdbc(), kept.transcript(), Clock.systemUTC(), inventory);
+    public final SentShutdowns shutdowns = new SentShutdowns(changes, fanOut, inventory);
+    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings, shutdowns);
     public final PlanCheck plans = plans();
 
     private String lastFailed = "";

@@ -52,7 +52,8 @@ class HostCheckTest {
 
     @Test
     void aRealShellSaysWhichProgramsItLacks() throws IOException {
-        Process shell = new ProcessBuilder("sh", "-c", HostProbe.script(Set.of("sh", "no-such-program", "cd"))).start();
+        Process shell =
+                new ProcessBuilder("sh", "-c", HostProbe.script(Set.of("sh", "no-such-program", "cd"), false)).start();
         String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         InspectedHost seen = HostProbe.parse("n1", sections(said), Instant.now(), Instant.now());
@@ -89,7 +90,7 @@ class HostCheckTest {
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .at(List.of(node), Map.of(), host, new SeriesReadings.Readings())
+                .at(List.of(node), Map.of(), Set.of(), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 
@@ -140,7 +141,8 @@ class HostCheckTest {
     }
 
     private static Reading<InspectedHost> read(Duration skew, String... lacks) {
-        return new Reading.Read<>(new InspectedHost(new SeenMachine(MACHINE, "boot-1"), "", skew, List.of(lacks)));
+        return new Reading.Read<>(
+                new InspectedHost(new SeenMachine(MACHINE, "boot-1"), "", skew, List.of(lacks), false));
     }
 
     @Test
@@ -187,5 +189,22 @@ class HostCheckTest {
                         Finding.blocks("n2", HostCode.INTERPRETER_MISSING, "python3", List.of("scripts/stop.py")));
         assertThat(HostCheck.findingsOf("n1", read(Duration.ZERO, "python3"), false, programs))
                 .containsExactly(Finding.informs("n1", HostCode.PROGRAMS_SEEM_MISSING, List.of("python3")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, no, false", "1000, yes, false", "1000, challenge, true"})
+    void aShutdownNeedsRootOrTheConsentOfLogind(int user, String logind, boolean isRefused, @TempDir Path folder) {
+        PretendedHost host = new PretendedHost(folder)
+                .program("uname", "echo m1")
+                .program("id", "echo " + user)
+                .program("busctl", "case $* in *CanPowerOff) echo 's \"%s\"' ;; esac".formatted(logind));
+        Target node = new Target("ovs", "m1");
+
+        InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
+                .at(List.of(node), Map.of(), Set.of("m1"), host, new SeriesReadings.Readings())
+                .get(node)
+                .orElseThrow();
+
+        assertThat(seen.mayNotShutDown()).isEqualTo(isRefused);
     }
 }

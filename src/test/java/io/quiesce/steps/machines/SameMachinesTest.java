@@ -75,7 +75,12 @@ class SameMachinesTest {
     /** Each call builds the guard anew, as a restarted engine does. */
     private CommandRunner guarded(Step step, Instant since) {
         return new SameMachines(
-                        run.kept.machines(), run.kept.locks(), run.reboots, run.kept.plans(), run.kept.transcript())
+                        run.kept.machines(),
+                        run.kept.locks(),
+                        run.reboots,
+                        run.kept.plans(),
+                        run.kept.transcript(),
+                        run.shutdowns)
                 .guarded(run.context(since), step);
     }
 

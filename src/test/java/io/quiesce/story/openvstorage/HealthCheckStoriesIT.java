@@ -60,6 +60,8 @@ class HealthCheckStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(question.shows("services").toString()).contains("volumes of vpool1", "stopped");
         assertThat(hosts.changes()).isEmpty();
 
+        assertThat(run.refusedChoices()).isEmpty();
+        assertThat(run.page("questions").toString()).contains("choose Restart volumes", "The run then ends");
         question.answer("restart-volumes");
 
         run.endsAt(HEALTHY);

@@ -11,6 +11,8 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restart of Open vStorage restores the state from before the shutdown, and shows any differences to a person. */
 class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
@@ -162,13 +164,70 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
         run.asks("Task_ResolveServices").answer("accept");
 
         StoryRun.Question failure = run.failsAt("Task_StartVirtualMachines", "ovs-e1");
-        assertThat(failure.shows("failure").toString())
-                .contains("web01 was not started", "Failed to open file '/mnt/vpool1/web01.raw'");
+        assertThat(failure.shows("failure").toString()).contains("vpool1 is not mounted, so web01 was not started");
         hosts.fix("ovs-e1", Fault.VPOOL_NOT_MOUNTED);
         failure.answer("retry");
 
         run.passes("End_MachinesAreBack");
         assertThat(hosts.changes("vm-start")).containsExactly("web01");
+    }
+
+    @Test
+    void holdsBackOnlyTheGuestWhoseVPoolFailsItsTestWrite() {
+        shutDown();
+        hosts.fault("ovs-e1", Fault.VPOOL_WRITE_FAILS);
+        StoryRun run = restart();
+
+        StoryRun.Question services = run.asks("Task_ResolveServices");
+        assertThat(run.page("questions").toString())
+                .contains("vpool1 does not work on ovs-e1", "then starts the virtual machines")
+                .doesNotContain("choose Restart volumes");
+        assertThat(run.refusedChoices()).containsExactly("restart-volumes");
+        services.answer("accept");
+
+        StoryRun.Question failure = run.failsAt("Task_StartVirtualMachines", "ovs-e1");
+        assertThat(failure.shows("failure").toString()).contains("Input/output error", "web01");
+        failure.answer("skip");
+        run.asks(REVIEW).answer("retry");
+        services = run.asks("Task_ResolveServices");
+        assertThat(run.page("questions").toString()).contains("then compares").doesNotContain("then starts");
+        services.answer("abandon");
+        run.asks(REVIEW).answer("accept");
+        run.endsAt("End_EnvironmentIsBackWithOpenIssues");
+        assertThat(hosts.changes("vm-start")).containsExactly("db01");
+        assertThat(run.openChanges()).containsExactly("ovs-e1 ovs-guest");
+        assertThat(hosts.testFiles()).isEmpty();
+    }
+
+    /** While a service is down, the health check writes to no vPool. */
+    @ParameterizedTest
+    @CsvSource({"/mnt//vpool1/web 01.raw, 0", "edge-volume, 0", "/mnt/vpool10/web01.raw, 1"})
+    void testsTheVPoolItselfAndStartsAGuestWhoseDisksLieElsewhere(String disk, int starts) {
+        stopServer();
+        hosts.setDisk("web01", disk);
+        hosts.services.breakDown("ovs-e1", "ovs-workers");
+        StoryRun run = restart();
+        StoryRun.Question services = run.asks("Task_ResolveServices");
+
+        hosts.fault("ovs-e1", Fault.VPOOL_WRITE_FAILS);
+        services.answer("accept");
+
+        run.passes(starts == 0 ? "Task_ResolveFailure" : "End_MachinesAreBack");
+        assertThat(hosts.changes("vm-start")).hasSize(starts);
+    }
+
+    @Test
+    void testsTheVPoolAgainBeforeEachTry() {
+        stopServer();
+        hosts.loseCommands("ovs-e1", "system start");
+        StoryRun run = restart();
+        run.passes("Task_StartVirtualMachines");
+
+        hosts.fault("ovs-e1", Fault.VPOOL_WRITE_FAILS);
+        hosts.fixConnection("ovs-e1");
+
+        run.failsAt("Task_StartVirtualMachines", "ovs-e1");
+        assertThat(hosts.changes("vm-start")).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.children.SiteCode;
 import io.quiesce.steps.machines.BatteryCode;
 import io.quiesce.steps.machines.HostCode;
+import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
@@ -17,6 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails, and the plan of the shutdown is not clean. */
 class NotReadyStoriesIT extends BatteryStory {
@@ -71,6 +75,79 @@ class NotReadyStoriesIT extends BatteryStory {
 
         first.endsAt("End_PlanWasRejected");
         second.endsAt(OFF);
+    }
+
+    private void withoutRoot() {
+        hosts.apps.fault("db-1", Fault.NOT_ROOT);
+        hosts.ceph.fault("ce-2", Fault.NOT_ROOT);
+        hosts.ovs.fault("ovs-e1", Fault.NOT_ROOT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hosts, hosts-shutdown,",
+        "ceph, ceph-shutdown,",
+        "ceph, ceph-stop-host, ce-2",
+        "ovs, open-vstorage-shutdown,"
+    })
+    void aHostWithoutRootBlocksWhileThePowerIsOn(String cluster, String runbook, String node) {
+        withoutRoot();
+
+        StoryRun run = startOn(cluster, runbook, node == null ? Map.of() : Map.of("node", node));
+
+        run.findings().assertHas(HostCode.MAY_NOT_SHUT_DOWN);
+        run.asks(PLAN).refuses("operator", "approve");
+    }
+
+    @Test
+    void aServerWithoutRootIsNotStopped() {
+        withoutRoot();
+
+        StoryRun run = startOn("ovs", "open-vstorage-stop-server", Map.of("node", "ovs-e1"));
+
+        run.endsAt("End_ServerWasKeptOnline");
+        assertThat(run.notes()).anyMatch(note -> note.contains(HostCode.MAY_NOT_SHUT_DOWN.text()));
+    }
+
+    @Test
+    void aBackendNodeThatStaysOnNeedsNoRoot() {
+        hosts.ovs.fault("ovs-b1", Fault.NOT_ROOT);
+
+        startOn("ovs", "open-vstorage-shutdown", Map.of()).findings().assertLacks(HostCode.MAY_NOT_SHUT_DOWN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", GO_ON})
+    void onBatteryAHostWithoutRootIsDrainedAndOnlyItStaysOn(String ifNotReady) {
+        ups.approveInAdvance("cluster=campus" + ifNotReady);
+        withoutRoot();
+        assertThat(outlook()).contains("hosts unattended", "ceph unattended", "ovs unattended");
+
+        StoryRun site = report("campus");
+        untilUnlocked(site);
+
+        site.endsAt(OFF);
+        assertThat(site.ending()).contains("3 nodes were not powered off");
+        assertThat(hosts.apps.changes()).containsExactly("halt ledger", "shutdown db-2");
+        assertThat(hosts.ceph.off()).contains("ce-1", "ce-3").doesNotContain("ce-2");
+        assertThat(hosts.ovs.off()).containsExactly("ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
+        assertThat(hosts.ovs.changes()).contains("vm-shutdown web01", "snapshot ovs-e1");
+    }
+
+    @Test
+    void aShutdownThatWasSentBeforeIsOnlyANoteOnBattery() {
+        hosts.apps.nodes().forEach(node -> hosts.apps.fault(node, Fault.IGNORES_SHUTDOWN));
+        StoryRun first = startOn("hosts", "hosts-shutdown", Map.of()).approve();
+        first.failsAt("Task_WaitUntilHostsAreOff").answer("abandon");
+        first.endsAt("End_ShutdownAbandoned");
+        hosts.apps.nodes().forEach(node -> hosts.apps.fix(node, Fault.IGNORES_SHUTDOWN));
+        ups.approveInAdvance("cluster=campus");
+
+        StoryRun site = report("campus");
+        untilUnlocked(site);
+
+        site.endsAt(OFF);
+        assertThat(warnings(site)).contains(OpenChangeCode.SHUTDOWN_SENT.id());
     }
 
     @Test

@@ -57,7 +57,7 @@ public record ClusterAnswers(
     }
 
     /** The nodes that answered, in the order of the inventory. */
-    Map<Target, NodeFacts> facts() {
+    public Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
         OpenVStorage.targets(cluster).forEach(target -> facts(target).ifPresent(answer -> facts.put(target, answer)));
         return facts;

@@ -25,6 +25,9 @@ public record Problem(
         List<Repair> repairs)
         implements Comparable<Problem> {
 
+    /** The expected state of volumes. Stored problems are recognised by it, so it must not be reworded. */
+    static final String VOLUMES_PRESENT = "present on their owner";
+
     private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::severity)
             .thenComparing(Problem::where)
             .thenComparing(problem -> problem.subject().toString())
@@ -94,6 +97,22 @@ public record Problem(
             terms.add(subject.name());
         }
         return terms;
+    }
+
+    /** Whether this names volumes that ran before, and do not run now. */
+    public boolean listsStuckVolumes() {
+        return severity == ProblemSeverity.FAULT && expected.equals(VOLUMES_PRESENT);
+    }
+
+    /** Returns the vPools that do not work on the node: their mount has failed, or their volumedriver is down. */
+    public List<String> deadVPools() {
+        String driver = "ovs-volumedriver_";
+        return severity != ProblemSeverity.FAULT || subject.kind() == SubjectKind.VOLUMES_OF
+                ? List.of()
+                : services().stream()
+                        .filter(service -> service.startsWith(driver))
+                        .map(service -> service.substring(driver.length()))
+                        .toList();
     }
 
     /** One line for people. */

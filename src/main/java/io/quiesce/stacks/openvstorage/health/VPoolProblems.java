@@ -134,7 +134,7 @@ final class VPoolProblems {
                 byState.computeIfAbsent(state, any -> new ArrayList<>()).add(volume);
             }
         }
-        String expected = "present on their owner";
+        String expected = Problem.VOLUMES_PRESENT;
         newlyStuck.forEach((state, stuck) ->
                 problems.add(fault(cluster, volumesOf(vpool), firstIds(stuck) + " " + state, expected)));
         asBefore.forEach((state, stuck) -> problems.add(

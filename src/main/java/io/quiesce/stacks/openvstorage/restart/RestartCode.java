@@ -17,7 +17,7 @@ public enum RestartCode implements FindingCode {
             "data"),
     LEFT_ALONE("The node was not up before the shutdown: it is left as it is."),
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
-    MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they start first."),
+    MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they come first if they are off now."),
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
     NO_BMC("The node has no BMC that switches it on: you are asked to press its button."),
     RESTORED_BEFORE(

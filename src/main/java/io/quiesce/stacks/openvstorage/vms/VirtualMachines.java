@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * therefore addressed by its UUID.
  */
 @Sends(value = "virsh list, dominfo, shutdown, destroy, start", source = "libvirt 9.0, virsh(1)", seen = "9.0")
+@Sends(value = "virsh domblklist", source = "libvirt 9.0, virsh(1)")
 public final class VirtualMachines {
 
     private static final Duration LIST_DEADLINE = Duration.ofMinutes(3);
@@ -156,6 +157,26 @@ public final class VirtualMachines {
             runner.forget(target, id);
         }
         return reading;
+    }
+
+    /** Returns the source of each of a machine's disks. It reads only the definition, so a dead vPool cannot hang it. */
+    public Reading<List<String>> disks(Target target, String name) {
+        Command command =
+                Command.read(Label.of("vm-disks", name), script(name, "v domblklist \"$id\"\n"), LIST_DEADLINE);
+        return Reading.of(runner.run(target, command), exited -> {
+            List<String> table = exited.out().lines().stream()
+                    .map(String::strip)
+                    .dropWhile(line -> !line.matches("-{3,}"))
+                    .toList();
+            if (!exited.ok() || exited.out().truncated() || table.isEmpty()) {
+                return new NotRead<>("libvirt did not list the disks, " + Reading.endingText(exited), exited);
+            }
+            return new Read<>(table.stream()
+                    .skip(1)
+                    .map(row -> row.replaceFirst("^\\S+\\s+", ""))
+                    .filter(source -> !source.isEmpty() && !source.equals("-"))
+                    .toList());
+        });
     }
 
     private Reading<MachineStopReply> stop(Target target, String id, String name, String verb, String purpose) {

@@ -79,7 +79,7 @@ public final class VPoolProbe {
         Files files = files(target, vpool, run);
         Duration deadline =
                 patience.multipliedBy(5).plus(MOUNT_LIMIT.multipliedBy(2)).plus(MARGIN);
-        Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline)
+        Command command = Command.act(probeId(vpool), script(vpool, files), deadline)
                 .describedAsPoll(vpool.name() + " with a test file");
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
@@ -87,6 +87,15 @@ public final class VPoolProbe {
             return new Read<>(new Hung(during, files.both()));
         }
         return Reading.of(result, exited -> new Read<>(outcome(exited, files)));
+    }
+
+    /** Lets the same piece of work test the vPool again. Call it only after a test has ended. */
+    public void forget(Target target, VPool vpool) {
+        runner.forget(target, probeId(vpool));
+    }
+
+    private static String probeId(VPool vpool) {
+        return Label.of("vpool-probe", vpool.name());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.volumes;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The result of a {@link VPoolProbe} for one vPool on one node. */
 public sealed interface VPoolProbeOutcome {
@@ -8,6 +9,17 @@ public sealed interface VPoolProbeOutcome {
     /** Returns the probe files that may still exist. They must be removed later. */
     default List<String> remainingFiles() {
         return List.of();
+    }
+
+    /** Completes "the vPool …" with why it cannot hold a guest's disk; empty if the write has succeeded. */
+    default Optional<String> fault() {
+        if (this instanceof Works || this instanceof LeftBehind) {
+            return Optional.empty();
+        }
+        if (this instanceof ProbeStepFailed failed) {
+            return Optional.of("fails its test write (%s)".formatted(failed.text()));
+        }
+        return Optional.of(this instanceof NotMounted ? "is not mounted" : "does not answer");
     }
 
     /** A volume could be made, written and removed. */

@@ -1,10 +1,12 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
 /** Resets the repair attempts and the waiting time of a health check when a person makes one of these choices. */
@@ -25,6 +27,14 @@ final class CheckAfreshRule implements DecisionRule {
     @Override
     public String task() {
         return task;
+    }
+
+    @Override
+    public Optional<String> whyNot(String runId, String choice) {
+        return choice.equals(RestartVolumes.CHOICE)
+                        && healthRecords.of(runId).problems().stream().noneMatch(Problem::listsStuckVolumes)
+                ? Optional.of("The check has found no stopped volume.")
+                : Optional.empty();
     }
 
     @Override

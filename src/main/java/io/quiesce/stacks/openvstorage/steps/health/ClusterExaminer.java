@@ -4,25 +4,20 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.VPool;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
 import io.quiesce.stacks.openvstorage.health.NodeAnswers;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
-import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
-import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
+import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +31,12 @@ final class ClusterExaminer {
 
     private final RecordPerRun<HealthRecord> healthRecords;
     private final OwnControllers controllers;
+    private final VPoolWrites writes;
 
-    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, OwnControllers controllers) {
+    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, OwnControllers controllers, VPoolWrites writes) {
         this.healthRecords = healthRecords;
         this.controllers = controllers;
+        this.writes = writes;
     }
 
     /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
@@ -97,48 +94,11 @@ final class ClusterExaminer {
     }
 
     private ClusterAnswers probeVPools(ClusterAnswers answers, StepContext context) {
-        Map<Target, List<VPool>> mounted = mountedVPools(answers);
-        if (mounted.isEmpty()) {
-            return answers;
-        }
-        List<String> places = new ArrayList<>();
-        mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
-        healthRecords.change(context.runId(), record -> record.withMoreProbed(places));
-        VPoolProbe probe = new VPoolProbe(context.runner());
-        String mark = LeftoverNames.runMark(context.runId());
-        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = context.fanOut()
-                .over(mounted.keySet(), target -> {
-                    Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
-                    for (VPool vpool : mounted.getOrDefault(target, List.of())) {
-                        byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
-                    }
-                    return byVPool;
-                });
-        healthRecords.change(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
-        return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
-    }
-
-    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers answers) {
-        Map<Target, List<VPool>> mounted = new TreeMap<>();
-        answers.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
-            for (VPool vpool : answers.cluster().vpools()) {
-                if (facts.serves(vpool.name()) && facts.vpools().get(vpool.name()) == MountStatus.MOUNTED) {
-                    mounted.computeIfAbsent(target, any -> new ArrayList<>()).add(vpool);
-                }
-            }
-        }));
-        return mounted;
-    }
-
-    /** Returns each {@code node/vpool} where files may remain. A probe that did not answer may have left some. */
-    private static List<String> placesWithFiles(Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes) {
-        List<String> places = new ArrayList<>();
-        probes.forEach((target, vpools) -> vpools.forEach((vpool, reading) -> {
-            Optional<VPoolProbeOutcome> outcome = reading.asOptional();
-            if (outcome.isEmpty() || !outcome.get().remainingFiles().isEmpty()) {
-                places.add(target.node() + "/" + vpool);
-            }
-        }));
-        return places;
+        return new ClusterAnswers(
+                answers.cluster(),
+                answers.nodes(),
+                answers.later(),
+                answers.apart(),
+                writes.probe(context, answers.facts()));
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -62,11 +63,14 @@ public final class LookAtServices implements Step {
     private final ClusterExaminer examiner;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Waits waits;
+    private final Decisions decisions;
 
-    LookAtServices(ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords, Waits waits) {
+    LookAtServices(
+            ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords, Waits waits, Decisions decisions) {
         this.examiner = examiner;
         this.healthRecords = healthRecords;
         this.waits = waits;
+        this.decisions = decisions;
     }
 
     @Override
@@ -101,7 +105,9 @@ public final class LookAtServices implements Step {
         String pause = pause(waited).toString();
         return Outcome.done(
                 Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
-                Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines)));
+                Map.of(
+                        "services",
+                        ServicesView.of(diagnosis.problems(), now, logLines, Sequel.of(context, decisions))));
     }
 
     /** A tenth of the time waited so far, within bounds. */

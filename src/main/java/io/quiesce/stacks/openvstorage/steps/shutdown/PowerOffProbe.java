@@ -16,6 +16,7 @@ import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
+import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class PowerOffProbe {
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
-        List<Target> earlier = debts.nodesBefore(going);
+        List<Target> earlier = SkippedHosts.without(PowerOffSelection.keptOn(context), debts.nodesBefore(going));
 
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
         return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings);

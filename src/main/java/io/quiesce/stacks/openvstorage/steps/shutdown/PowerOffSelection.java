@@ -12,6 +12,8 @@ import io.quiesce.run.step.StepRefused;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.machines.BatteryPlans;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,13 +46,21 @@ public final class PowerOffSelection {
 
     private PowerOffSelection() {}
 
-    /** Returns the selected nodes that the run has not seen down yet, and that no person has chosen to leave on. */
+    /** Returns the selected nodes that the run has not seen down yet, and that neither a person nor the plan leaves on. */
     static List<NodeToPowerOff> stillOn(
             ShutdownPlan plan, ShutdownRecord record, Decisions decisions, StepContext context) {
         Set<String> leftOn = plan.ofOneServer() ? Set.of() : leftOn(decisions, context.runId());
+        Set<String> keptOn = keptOn(context);
         return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
-                .filter(node -> !record.isStopped(node.node()) && !leftOn.contains(node.node()))
+                .filter(node -> !record.isStopped(node.node())
+                        && !leftOn.contains(node.node())
+                        && !keptOn.contains(node.node()))
                 .toList();
+    }
+
+    /** Unlike a skip, this excuses neither the guests nor the volumes of these nodes. */
+    static Set<String> keptOn(StepContext context) {
+        return BatteryPlans.keptOn(context.approvedPlan(SurveyedShutdown.class).findings());
     }
 
     /** A failure may name a node whose turn comes later. A skip excuses its guests and volumes, so it must stay on. */

@@ -9,6 +9,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -76,7 +78,11 @@ final class SurveyEnvironment implements PlanSurvey {
         List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings = hosts.addTo(ofStack, context, answering, cluster.nodeNames());
+        List<String> goingOff = Stream.of(plan.extras(), plan.masters(), plan.backends())
+                .flatMap(List::stream)
+                .map(NodeToPowerOff::node)
+                .toList();
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, goingOff);
         SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
         ShownPlan shown = plans.keep(context.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
@@ -76,9 +77,13 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
      * Starts each machine that does not run. Returns the problems by node.
      *
      * @param sight finds out the state of the nodes that cannot be read
+     * @param holdBack gets the machines that are off, and returns those that must stay off, each with the reason
      */
     Map<Target, String> start(
-            VirtualMachines libvirt, FanOut fanOut, Function<List<Target>, Map<Target, Sighting>> sight) {
+            VirtualMachines libvirt,
+            FanOut fanOut,
+            Function<List<Target>, Map<Target, Sighting>> sight,
+            Function<Map<Target, List<String>>, Map<MachineToStart, String>> holdBack) {
         Map<Target, Reading<MachineListing>> listings = listings(libvirt, fanOut);
         List<Target> notListed = listings.entrySet().stream()
                 .filter(listing -> listing.getValue() instanceof Reading.NotRead<?>)
@@ -93,7 +98,15 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
                 }
             });
         }
-        return onEachNode(listings, fanOut, expected -> start(libvirt, expected, unread));
+        Map<Target, List<String>> due = new TreeMap<>();
+        byNode.forEach((target, names) -> Objects.requireNonNull(listings.get(target)).asOptional().stream()
+                .flatMap(listing -> listing.machines().stream())
+                .filter(machine ->
+                        names.contains(machine.name()) && !machine.state().runs())
+                .forEach(machine ->
+                        due.computeIfAbsent(target, any -> new ArrayList<>()).add(machine.name())));
+        Map<MachineToStart, String> held = due.isEmpty() || !unread.isEmpty() ? Map.of() : holdBack.apply(due);
+        return onEachNode(listings, fanOut, expected -> start(libvirt, expected, unread, held));
     }
 
     /** Checks that each machine runs. Returns the problems by node. */
@@ -161,7 +174,8 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
-    private static List<String> start(VirtualMachines libvirt, ExpectedMachines expected, List<String> unread) {
+    private static List<String> start(
+            VirtualMachines libvirt, ExpectedMachines expected, List<String> unread, Map<MachineToStart, String> held) {
         List<String> problems = new ArrayList<>();
         List<String> stopped = expected.names().stream()
                 .filter(name -> Optional.ofNullable(expected.now().get(name))
@@ -177,7 +191,16 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
                                     Naming.all(unread),
                                     Naming.verb(unread.size(), "is", "are")));
         }
-        for (String name : stopped) {
+        Map<String, List<String>> byReason = stopped.stream()
+                .collect(Collectors.groupingBy(
+                        name -> held.getOrDefault(
+                                new MachineToStart(expected.node().node(), name), ""),
+                        TreeMap::new,
+                        Collectors.toList()));
+        List<String> free = Objects.requireNonNullElse(byReason.remove(""), List.of());
+        byReason.forEach((why, names) -> problems.add("%s, so %s %s not started"
+                .formatted(why, Naming.all(names), Naming.verb(names.size(), "was", "were"))));
+        for (String name : free) {
             Reading<MachineStart> start = Reading.readable(() -> libvirt.start(expected.node(), name));
             if (start instanceof Reading.NotRead<MachineStart> failed) {
                 problems.add(name + ": " + failed.why() + "; no other was tried after it");

@@ -4,10 +4,13 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.PresenceProbe;
@@ -27,10 +30,15 @@ final class StartVirtualMachines implements Step {
 
     private final PresenceProbe presenceProbe;
     private final ShutdownRecords records;
+    private final VPoolWrites writes;
+    private final ChangesInEffect changes;
 
-    StartVirtualMachines(PresenceProbe presenceProbe, ShutdownRecords records) {
+    StartVirtualMachines(
+            PresenceProbe presenceProbe, ShutdownRecords records, VPoolWrites writes, ChangesInEffect changes) {
         this.presenceProbe = presenceProbe;
         this.records = records;
+        this.writes = writes;
+        this.changes = changes;
     }
 
     @Override
@@ -39,12 +47,20 @@ final class StartVirtualMachines implements Step {
         if (machines.isEmpty()) {
             return Outcome.done();
         }
+        VirtualMachines libvirt = new VirtualMachines(context.runner());
+        VPoolGuard vpools = new VPoolGuard(context, writes);
         Map<Target, String> problems = machines.start(
-                new VirtualMachines(context.runner()),
-                context.fanOut(),
-                nodes -> presenceProbe.ask(nodes, context.runner()));
-        return problems.isEmpty()
-                ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING));
+                libvirt, context.fanOut(), nodes -> presenceProbe.ask(nodes, context.runner()), vpools::holdBack);
+        if (problems.isEmpty()) {
+            return Outcome.done();
+        }
+        Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING);
+        if (vpools.hasFoundFault()) {
+            // the next step may never come, and only the guests that are off should stay listed
+            changes.closeStartedGuests(context, machines.listings(libvirt, context.fanOut()));
+            return Outcome.failed(failure);
+        }
+        vpools.forgetPassedTests();
+        return Outcome.disturbed(failure);
     }
 }

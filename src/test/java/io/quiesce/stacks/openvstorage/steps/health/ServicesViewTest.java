@@ -8,6 +8,7 @@ import io.quiesce.stacks.openvstorage.health.Subject;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ServicesViewTest {
@@ -25,7 +26,7 @@ class ServicesViewTest {
                 problem(ProblemSeverity.UNKNOWN, "queues", "not listed"),
                 problem(ProblemSeverity.NOTICE, "clock", "1 s off"));
 
-        ServicesView view = ServicesView.of(problems, AT, "");
+        ServicesView view = ServicesView.of(problems, AT, "", Sequel.END);
 
         assertThat(view.headline()).isEqualTo("1 service is down, 1 thing could not be checked");
         assertThat(view.at()).isEqualTo("2026-03-14 03:20:00 UTC");
@@ -48,7 +49,7 @@ class ServicesViewTest {
 
     @Test
     void callsAnEnvironmentWithNoticesAloneHealthy() {
-        assertThat(ServicesView.of(List.of(problem(ProblemSeverity.NOTICE, "clock", "1 s off")), AT, "")
+        assertThat(ServicesView.of(List.of(problem(ProblemSeverity.NOTICE, "clock", "1 s off")), AT, "", Sequel.END)
                         .headline())
                 .isEqualTo("services and vPools are healthy");
     }
@@ -57,11 +58,26 @@ class ServicesViewTest {
     void keepsWhatAFormShowsWithinBounds() {
         List<Problem> many = Collections.nCopies(500, problem(ProblemSeverity.FAULT, "nginx", "x".repeat(5000)));
 
-        ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000));
+        ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000), Sequel.END);
 
         assertThat(view.rows())
                 .hasSize(200)
                 .allSatisfy(row -> assertThat(row.state()).hasSize(400).endsWith("…"));
         assertThat(view.logs()).hasSize(12_000).endsWith("…");
+    }
+
+    @Test
+    void headsADeadVPoolAsSuchAndListsCausesFirst() {
+        List<Problem> problems = Stream.of("ovs-workers", "volumes of vp", "vPool vp", "ovs-albaproxy_vp")
+                .map(subject -> problem(ProblemSeverity.FAULT, subject, "dead"))
+                .toList();
+
+        ServicesView view = ServicesView.of(problems, AT, "", Sequel.END);
+
+        assertThat(view.headline()).isEqualTo("vPool vp does not work on m1, 2 services are down, 1 other problem");
+        assertThat(view.advice()).contains("unmount");
+        assertThat(view.rows())
+                .extracting(ServicesView.ProblemRow::subject)
+                .containsExactly("ovs-albaproxy_vp", "vPool vp", "volumes of vp", "ovs-workers");
     }
 }

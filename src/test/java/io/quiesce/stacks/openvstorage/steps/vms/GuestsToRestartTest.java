@@ -84,7 +84,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 shut off"));
         nodes.when(".*virsh .*start .*").prints("tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
 
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
         assertThat(startsOn("e2")).containsExactly("web02");
@@ -95,7 +95,7 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 idle"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class GuestsToRestartTest {
         isStarted("web01", "tried 1\nshut off\nerror: Failed to start domain web01\nerror: Failed to open file\n");
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight))
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
                 .isEqualTo(Map.of(E1, "web01 was not started: Failed to start domain web01; Failed to open file"));
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
     }
@@ -118,7 +118,7 @@ class GuestsToRestartTest {
         isStarted("web01", "is paused\n");
         isStarted("files01", "unknown error: failed to get domain 'files01'\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight))
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
                 .containsEntry(E1, "web01 is paused, so it cannot be started; files01 is not there any more")
                 .hasEntrySatisfying(E2, why -> assertThat(why).contains("UNREACHABLE"));
     }
@@ -129,8 +129,9 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("web01", "tried 137\nshut off\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).hasEntrySatisfying(E1, why -> assertThat(why)
-                .contains("web01: libvirt did not finish the start", "no other was tried"));
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
+                .hasEntrySatisfying(E1, why -> assertThat(why)
+                        .contains("web01: libvirt did not finish the start", "no other was tried"));
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 
@@ -139,10 +140,10 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 shut off"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("files01", "tried 1\nshut off\nerror: no\n");
-        THREE.start(machines, fanOut, this::sight);
+        THREE.start(machines, fanOut, this::sight, due -> Map.of());
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
         assertThat(startsOn("e1")).containsExactly("files01", "files01");
     }
 
@@ -162,7 +163,7 @@ class GuestsToRestartTest {
                 .prints(listed("web01 shut off", "files01 running").replaceFirst("\n\\|State", uuid));
         nodes.when("e2", LIST).prints(listed("web01 paused", "web02 running").replaceFirst("\n\\|State", uuid));
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
         assertThat(notRunning(THREE)).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
@@ -176,7 +177,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).answers(sighting.probe());
         isStarted("web01", "tried 0\nrunning\n");
 
-        Map<Target, String> problems = THREE.start(machines, fanOut, this::sight);
+        Map<Target, String> problems = THREE.start(machines, fanOut, this::sight, due -> Map.of());
 
         assertThat(startsOn("e1")).isEmpty();
         assertThat(problems.get(E1)).contains("web01 was not started", "e2").doesNotContain("files01");
@@ -199,7 +200,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).isNotStarted(Reason.UNREACHABLE);
         isStarted("web01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight)).containsOnlyKeys(E2);
+        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).containsOnlyKeys(E2);
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 
@@ -207,7 +208,7 @@ class GuestsToRestartTest {
     void aNodeWithoutLibvirtRunsNone() {
         nodes.when(LIST).prints("@nfs 0\n@list 127\n|timeout: failed to run command 'virsh'\n@end 0\n");
 
-        assertThat(ran(new MachineToStart("e2", "web02")).start(machines, fanOut, this::sight))
+        assertThat(ran(new MachineToStart("e2", "web02")).start(machines, fanOut, this::sight, due -> Map.of()))
                 .isEqualTo(Map.of(E2, "there is no virsh on the node"));
     }
 

@@ -1,0 +1,42 @@
+package io.quiesce.stacks.openvstorage.steps.health;
+
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+
+/** What follows a health check, which depends on where a runbook calls it. The question tells it with each answer. */
+enum Sequel {
+    END("The run then ends, and changes nothing more.", "The run ends as it does after Accept."),
+    GUESTS(
+            "The run then starts the virtual machines. Those on a vPool that fails a test write stay off, and you are asked about them.",
+            "The run ends as not done, and starts no virtual machine."),
+    COMPARISON(
+            "The run then compares the cluster with its state before the shutdown. It starts no virtual machine.",
+            "The run goes on as it does after Accept, because the restart itself is over."),
+    AS_DRAWN("The run then goes on with the next step of its diagram.", "The diagram decides whether the run goes on.");
+
+    final String afterCheck;
+    final String afterAbandon;
+
+    Sequel(String afterCheck, String afterAbandon) {
+        this.afterCheck = afterCheck;
+        this.afterAbandon = afterAbandon;
+    }
+
+    static Sequel of(StepContext context, Decisions decisions) {
+        String runbook = context.lease().runbook();
+        if (decisions
+                .latest(context.runId(), decision -> decision.question() == Question.REVIEW_DIFFERENCES)
+                .isPresent()) {
+            return COMPARISON;
+        }
+        if (Originals.isOf(runbook, SurveyedRestart.RESTART)
+                || SurveyedShutdown.ofReboot(context).isPresent()) {
+            return GUESTS;
+        }
+        return Originals.isOf(runbook, "open-vstorage-health-check") ? END : AS_DRAWN;
+    }
+}

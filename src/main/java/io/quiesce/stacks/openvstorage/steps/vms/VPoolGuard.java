@@ -1,0 +1,115 @@
+package io.quiesce.stacks.openvstorage.steps.vms;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.VPool;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.health.NodeBasics;
+import io.quiesce.stacks.openvstorage.health.NodeExaminer;
+import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
+import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.util.StringUtils;
+
+/**
+ * Holds back the guests whose vPool fails a fresh test on their node. The health check is no proof: it may be hours old,
+ * and it writes nothing while any service is down. Made for one round of a step; not thread-safe.
+ */
+final class VPoolGuard {
+
+    private final StepContext context;
+    private final VPoolWrites writes;
+    private final List<Map.Entry<Target, VPool>> passed = new ArrayList<>();
+    private boolean hasFoundFault;
+
+    VPoolGuard(StepContext context, VPoolWrites writes) {
+        this.context = context;
+        this.writes = writes;
+    }
+
+    /** Returns the guests that must stay off, each with the reason. */
+    Map<MachineToStart, String> holdBack(Map<Target, List<String>> guests) {
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        List<VPool> vpools = context.cluster().vpools();
+        Map<Target, Reading<NodeBasics>> nodes = context.fanOut()
+                .over(guests.keySet(), target -> Reading.readable(() -> examiner.basics(target, vpools)));
+        Map<Target, NodeFacts> facts = new TreeMap<>();
+        nodes.forEach((target, node) -> node.asOptional().ifPresent(basics -> facts.put(target, basics.facts())));
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = writes.probe(context, facts);
+        Map<MachineToStart, String> held = new HashMap<>();
+        nodes.forEach((target, node) -> {
+            Map<VPool, String> faults = new LinkedHashMap<>();
+            vpools.forEach(vpool -> test(target, vpool, node, probes.getOrDefault(target, Map.of()))
+                    .ifPresent(fault -> faults.put(vpool, "the vPool %s %s".formatted(vpool.name(), fault))));
+            if (!faults.isEmpty()) {
+                guests.getOrDefault(target, List.of()).forEach(guest -> faultUnder(target, guest, faults)
+                        .ifPresent(fault -> held.put(new MachineToStart(target.node(), guest), fault)));
+            }
+        });
+        return held;
+    }
+
+    /** Whether a vPool has failed, as opposed to a test that gave no answer. */
+    boolean hasFoundFault() {
+        return hasFoundFault;
+    }
+
+    /** Makes the next round write again. Otherwise the nodes would replay the results of this one. */
+    void forgetPassedTests() {
+        passed.forEach(test -> new VPoolProbe(context.runner()).forget(test.getKey(), test.getValue()));
+    }
+
+    private Optional<String> test(
+            Target target, VPool vpool, Reading<NodeBasics> node, Map<String, Reading<VPoolProbeOutcome>> probes) {
+        Reading<VPoolProbeOutcome> probe = probes.get(vpool.name());
+        Reading<?> latest = probe == null ? node : probe;
+        if (latest instanceof Reading.NotRead<?> unread) {
+            return Optional.of("could not be tested (%s)".formatted(unread.why()));
+        }
+        Optional<String> fault = probe == null
+                ? whyUntested(node.orElseThrow().facts(), vpool)
+                : probe.orElseThrow().fault();
+        hasFoundFault |= fault.isPresent();
+        if (probe != null && fault.isEmpty()) {
+            passed.add(Map.entry(target, vpool));
+        }
+        return fault;
+    }
+
+    /** Returns empty for a vPool that does not extend to this node. */
+    private static Optional<String> whyUntested(NodeFacts facts, VPool vpool) {
+        return switch (facts.vpools().getOrDefault(vpool.name(), MountStatus.NOT_MOUNTED)) {
+            case NOT_MOUNTED -> facts.serves(vpool.name()) ? Optional.of("is not mounted") : Optional.empty();
+            case STALE -> Optional.of("does not answer");
+            case UNKNOWN -> Optional.of("is not known to be mounted");
+            case MOUNTED -> Optional.of("has no volumedriver");
+        };
+    }
+
+    private Optional<String> faultUnder(Target target, String guest, Map<VPool, String> faults) {
+        Optional<List<String>> disks =
+                new VirtualMachines(context.runner()).disks(target, guest).asOptional();
+        return faults.entrySet().stream()
+                .filter(fault ->
+                        disks.isEmpty() || disks.get().stream().anyMatch(disk -> mayLieOn(disk, fault.getKey())))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /** A source that is no path, such as a volume of the Edge protocol, does not name its vPool. */
+    private static boolean mayLieOn(String disk, VPool vpool) {
+        return !disk.startsWith("/")
+                || StringUtils.cleanPath(disk.replaceAll("/+", "/")).startsWith(vpool.mount() + "/");
+    }
+}
