@@ -7,7 +7,7 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab check lint diagram inventory verify status runs plan run follow answer abort'
+    words='lab check lint diagram inventory verify status runs plan run follow answer abort support-bundle'
     [[ $current == -* ]] && words='--help --version --inventory'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
     words='import keyscan'
@@ -27,6 +27,7 @@ _quiesce() {
       'follow '*) words="--no-wait $server" ;;
       'answer '*) words="--task --plan --comment --set $server" ;;
       'abort '*) words="--reason $server" ;;
+      'support-bundle '*) words="--output $server" ;;
     esac
   fi
   mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")

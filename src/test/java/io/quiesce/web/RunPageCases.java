@@ -68,6 +68,7 @@ interface RunPageCases extends TidyUpRuns {
                 "/runs/%s/decisions/1",
                 "/runs/%s/record.html",
                 "/runs/%s/record.json",
+                "/runs/%s/support-bundle.json",
                 "/runs/of-task/x",
                 "/runs/of-instance/x",
                 "/runs/%s/commands/1/in",

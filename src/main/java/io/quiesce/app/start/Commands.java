@@ -9,6 +9,7 @@ import io.quiesce.app.cli.client.PlanCommand;
 import io.quiesce.app.cli.client.RunCommand;
 import io.quiesce.app.cli.client.RunsCommand;
 import io.quiesce.app.cli.client.StatusCommand;
+import io.quiesce.app.cli.client.SupportBundleCommand;
 import io.quiesce.app.cli.inventory.CheckCommand;
 import io.quiesce.app.cli.inventory.InventoryCommand;
 import io.quiesce.app.cli.lint.DiagramCommand;
@@ -45,6 +46,7 @@ public final class Commands {
         BY_NAME.put("follow", () -> FollowCommand.class);
         BY_NAME.put("answer", () -> AnswerCommand.class);
         BY_NAME.put("abort", () -> AbortCommand.class);
+        BY_NAME.put("support-bundle", () -> SupportBundleCommand.class);
     }
 
     private Commands() {}

@@ -18,6 +18,7 @@ public final class Routes {
     public static final String PLAN = RUN + "/plan";
     public static final String QUESTIONS = RUN + "/questions";
     public static final String QUESTION = QUESTIONS + "/{taskId}";
+    public static final String SUPPORT_BUNDLE = RUN + "/support-bundle.json";
     public static final String ABORT = RUN + "/abort";
 
     public static final String RELEASES = ROOT + "/releases";

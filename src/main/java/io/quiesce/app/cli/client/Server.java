@@ -107,6 +107,11 @@ final class Server {
         return get(path(Routes.PLAN, runId), Plan.class);
     }
 
+    /** As a tree, so that the fields of a newer server are kept. */
+    JsonNode supportBundle(String runId) {
+        return get(path(Routes.SUPPORT_BUNDLE, runId), JsonNode.class);
+    }
+
     List<Question> questions(String runId) {
         return List.of(get(path(Routes.QUESTIONS, runId), Question[].class));
     }

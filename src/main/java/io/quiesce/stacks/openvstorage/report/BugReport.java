@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.report;
 
+import io.quiesce.record.mask.Mask;
+import io.quiesce.record.mask.Secrets;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.Subject;
 import java.util.LinkedHashMap;

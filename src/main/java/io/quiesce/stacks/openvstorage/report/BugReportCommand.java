@@ -1,6 +1,8 @@
 package io.quiesce.stacks.openvstorage.report;
 
 import io.quiesce.core.command.Sections;
+import io.quiesce.record.mask.Mask;
+import io.quiesce.record.mask.Secrets;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import java.time.Instant;
 import java.util.ArrayList;

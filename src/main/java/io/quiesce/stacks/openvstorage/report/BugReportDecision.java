@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.report;
 
+import io.quiesce.record.mask.Mask;
+import io.quiesce.record.mask.Secrets;
 import java.time.Instant;
 
 /** A person's decision and its reason. */

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.report;
 
+import io.quiesce.record.mask.Mask;
+
 /** One node of the environment. */
 public record BugReportHost(String name, String role, String release, String init, InstalledSoftware installed) {
 

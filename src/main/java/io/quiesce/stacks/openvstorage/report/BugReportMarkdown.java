@@ -36,6 +36,7 @@ final class BugReportMarkdown {
         addDecisions(report.decisions());
         addCommands(report.commands());
         addAttachments(report.logs(), report.missing());
+        text.paragraph("Open vStorage takes bug reports at <https://github.com/openvstorage/openvstorage/issues>.");
         return text.toString();
     }
 

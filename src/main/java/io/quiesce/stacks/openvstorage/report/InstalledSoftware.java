@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.report;
 
+import io.quiesce.record.mask.Mask;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.report;
 
+import io.quiesce.record.mask.PersonToMask;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

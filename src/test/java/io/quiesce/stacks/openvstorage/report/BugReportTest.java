@@ -4,6 +4,7 @@ import static io.quiesce.stacks.openvstorage.node.Fixtures.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Sections;
+import io.quiesce.record.mask.Mask;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.Subject;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
@@ -114,6 +115,8 @@ class BugReportTest {
                 Not attached:
 
                 - `no answer from 10.0.0.4`: `logs/e1`
+
+                Open vStorage takes bug reports at <https://github.com/openvstorage/openvstorage/issues>.
                 """);
     }
 
@@ -247,7 +250,8 @@ class BugReportTest {
 
     @Test
     void masksTextsLogsAndTheNamesOfLogs() {
-        Mask mask = new Mask(Fixtures.cluster(), Map.of(), new KnownNames(Map.of(), Set.of(), List.of()));
+        Mask mask = OpenVStorageNames.reportMask(
+                Fixtures.cluster(), Map.of(), new KnownNames(Map.of(), Set.of(), List.of()));
         BugReport masked = report("no route from m1 to 10.0.0.2", "m2 10.0.0.1").masked(mask);
 
         assertThat(masked.logs()).isEqualTo(Map.of("logs/node-1/nginx/error.log", "2026 [emerg] node-1 192.0.2.3\n"));

@@ -8,6 +8,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
+import io.quiesce.record.mask.Mask;
+import io.quiesce.record.mask.PersonToMask;
 import io.quiesce.stacks.openvstorage.RecordedOutputs;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
@@ -29,7 +31,7 @@ class MaskTest {
 
     private static final KnownNames NO_NAMES = new KnownNames(Map.of(), Set.of(), List.of());
 
-    private final Mask mask = new Mask(cluster(), facts(), NO_NAMES);
+    private final Mask mask = OpenVStorageNames.reportMask(cluster(), facts(), NO_NAMES);
 
     private static Cluster cluster() {
         SshAccess ssh = Fixtures.ssh();
@@ -99,8 +101,8 @@ class MaskTest {
     void masksTheIdOfASilentNodeByItsPrefix() {
         Cluster cluster = cluster();
         List<VPool> vpools = List.of(new VPool("vpool1", "/mnt/vpool1", "vpool1.json"));
-        Mask silent =
-                new Mask(new Cluster(cluster.name(), cluster.stack(), cluster.nodes(), vpools), Map.of(), NO_NAMES);
+        Mask silent = OpenVStorageNames.reportMask(
+                new Cluster(cluster.name(), cluster.stack(), cluster.nodes(), vpools), Map.of(), NO_NAMES);
 
         assertThat(silent.apply("vpool1eV6nJt1MoKi9DpSx and ovs_eV6nJt1MoKi9DpSx, vpool13K6zCllKaoL5gXUY"))
                 .isEqualTo("vpool-1silent-machine-1 and ovs_silent-machine-1, vpool-1silent-machine-2");
@@ -132,7 +134,7 @@ class MaskTest {
             })
     void replacesNamesThatOnlyQuiesceKnows(String text, String masked) {
         Cluster plain = cluster();
-        Mask knowing = new Mask(
+        Mask knowing = OpenVStorageNames.reportMask(
                 new Cluster(
                         "acme-7",
                         plain.stack(),
@@ -157,7 +159,7 @@ class MaskTest {
     void aSharedFirstNameGetsAMaskOfItsOwn() {
         List<PersonToMask> janes =
                 List.of(new PersonToMask("jdoe", "Jane", "Doe", ""), new PersonToMask("jroe", "Jane", "Roe", ""));
-        Mask shared = new Mask(cluster(), facts(), new KnownNames(Map.of(), Set.of(), janes));
+        Mask shared = OpenVStorageNames.reportMask(cluster(), facts(), new KnownNames(Map.of(), Set.of(), janes));
 
         assertThat(shared.apply("Jane Doe or Jane Roe? Jane!")).isEqualTo("person-1 or person-2? person-3!");
     }
@@ -184,7 +186,7 @@ class MaskTest {
     void aOneWordDomainIsNotMaskedOnItsOwn() {
         Fixtures.NodeBuilder one = Fixtures.node("M1");
         one.hostname = "box7.local";
-        Mask local = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build()), NO_NAMES);
+        Mask local = OpenVStorageNames.reportMask(Fixtures.cluster(), Map.of(at("m1"), one.build()), NO_NAMES);
 
         assertThat(local.apply("the local host box7.local")).isEqualTo("the local host node-1");
     }
@@ -195,7 +197,8 @@ class MaskTest {
         one.hostname = "node1";
         Fixtures.NodeBuilder four = Fixtures.node("id-of-four-0004");
         four.hostname = "node4";
-        Mask real = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build(), at("e1"), four.build()), NO_NAMES);
+        Mask real = OpenVStorageNames.reportMask(
+                Fixtures.cluster(), Map.of(at("m1"), one.build(), at("e1"), four.build()), NO_NAMES);
 
         for (String file : List.of(
                 "sysd-systemctl-status-ssh-running.stdout",

@@ -3,13 +3,16 @@ package io.quiesce.stacks.openvstorage.steps.health;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.record.mask.MaskedNames;
+import io.quiesce.record.mask.PersonToMask;
+import io.quiesce.record.mask.StackNames;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.report.BugReportDecision;
 import io.quiesce.stacks.openvstorage.report.KnownNames;
-import io.quiesce.stacks.openvstorage.report.PersonToMask;
+import io.quiesce.stacks.openvstorage.report.OpenVStorageNames;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -28,7 +31,7 @@ import org.springframework.stereotype.Component;
 
 /** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
 @Component
-final class NamesForMask {
+final class NamesForMask implements StackNames {
 
     /** More names would make the masking pattern slow. No team is this large. */
     private static final int MAX_PEOPLE = 1_000;
@@ -41,6 +44,21 @@ final class NamesForMask {
         this.machines = machines;
         this.shutdowns = shutdowns;
         this.identity = identity;
+    }
+
+    @Override
+    public Set<String> words() {
+        return OpenVStorageNames.WORDS;
+    }
+
+    @Override
+    public void addFromOutput(String output, MaskedNames names) {
+        OpenVStorageNames.addFromOutput(output, names);
+    }
+
+    @Override
+    public void addFromEarlierRuns(String cluster, MaskedNames names) {
+        new TreeSet<>(shutdowns.machineNames(cluster)).forEach(guest -> names.add("vm", guest));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.record.mask.Mask;
 import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.run.step.Described;
@@ -11,7 +12,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.report.BugReport;
 import io.quiesce.stacks.openvstorage.report.BugReportProbe.NodeDossier;
-import io.quiesce.stacks.openvstorage.report.Mask;
+import io.quiesce.stacks.openvstorage.report.OpenVStorageNames;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.RecordPerRun;
 import java.util.Map;
@@ -63,7 +64,7 @@ final class WriteBugReport implements Step {
         Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), context);
         BugReport report = author.report(runId, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
-        Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), context));
+        Mask mask = OpenVStorageNames.reportMask(cluster, facts, names.of(cluster, facts, report.decisions(), context));
         reports.keep(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }

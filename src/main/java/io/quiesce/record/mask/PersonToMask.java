@@ -1,4 +1,4 @@
-package io.quiesce.stacks.openvstorage.report;
+package io.quiesce.record.mask;
 
 /** A person with a login. Unknown fields are empty strings. */
 public record PersonToMask(String login, String firstName, String lastName, String email) {

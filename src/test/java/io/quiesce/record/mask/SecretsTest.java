@@ -1,4 +1,4 @@
-package io.quiesce.stacks.openvstorage.report;
+package io.quiesce.record.mask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;

@@ -1,6 +1,8 @@
-package io.quiesce.stacks.openvstorage.report;
+package io.quiesce.record.mask;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -9,12 +11,14 @@ import java.util.regex.Pattern;
  *
  * <p>Repetitions before a value are bounded, because a log may hold a word of a million letters.
  */
-final class Secrets {
+public final class Secrets {
 
     private static final String KEY =
             "(?:secret|passwd|password|passphrase|token|private[_-]?key|api[_-]?key|access[_-]?key|erlang_cookie)";
 
-    private static final String QUOTED = "\"[^\"\\n]*\"|'[^'\\n]*'";
+    private static final String QUOTED = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*\"|'[^'\\n]*'";
+
+    private static final Pattern JSON_KEY = Pattern.compile("(?<!\\\\)\"\\s*:\\s*$");
 
     /** The first group of each match is kept, and the rest becomes asterisks. */
     private static final List<Pattern> KINDS = List.of(
@@ -48,10 +52,27 @@ final class Secrets {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
-    static String redact(String text) {
+    public static String redact(String text) {
+        return redact(text, match -> "$1****");
+    }
+
+    /** Like {@link #redact(String)}, but JSON stays valid. */
+    static String redactKeepingQuotes(String text) {
+        return redact(text, match -> {
+            String value = match.group().substring(match.group(1).length());
+            if (JSON_KEY.matcher(match.group(1)).find()) {
+                return value.startsWith("{") || value.equals("[")
+                        ? "$0"
+                        : value.startsWith("[") ? "$1[\"****\"" : "$1\"****\"";
+            }
+            return value.startsWith("\"") ? "$1\"****\"" : value.endsWith("\"") ? "$1****\"" : "$1****";
+        });
+    }
+
+    private static String redact(String text, Function<MatchResult, String> replacement) {
         String safe = text;
         for (Pattern kind : KINDS) {
-            safe = kind.matcher(safe).replaceAll("$1****");
+            safe = kind.matcher(safe).replaceAll(replacement);
         }
         return safe;
     }
