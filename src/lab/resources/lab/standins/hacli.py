@@ -13,6 +13,7 @@ import vcs
 import vx_programs
 from exits import fail
 
+ROW = "%-12s %-21s %-10s %s"
 PROMPTING = {"PromptClusStop": ("-all",), "PromptLocal": ("-local",), "PromptAlways": ("-all", "-local", "-sys")}
 
 
@@ -27,9 +28,19 @@ def engine():
 
 def print_table(kind, rows):
     """The display of objects' attributes; `rows` are (object, attribute, system, value)."""
-    print("%-12s %-21s %-10s %s" % ("#" + kind, "Attribute", "System", "Value"))
+    print(ROW % ("#" + kind, "Attribute", "System", "Value"))
     for row in rows:
-        print(("%-12s %-21s %-10s %s" % row).rstrip())
+        print((ROW % row).rstrip())
+
+
+def print_display(kind, rows):
+    """Like print_table. Where an object has several rows, VCS prints a lone # before the next object."""
+    print_table(kind, [])
+    has_blocks = len(rows) > len({row[0] for row in rows})
+    for index, row in enumerate(rows):
+        if has_blocks and index and rows[index - 1][0] != row[0]:
+            print("#")
+        print((ROW % row).rstrip())
 
 
 def options(arguments, *known):
@@ -58,7 +69,7 @@ def hastatus(arguments):
         return 1
     print("\n-- SYSTEM STATE\n-- %-20s %-20s %-20s\n" % ("System", "State", "Frozen"))
     for node in node_state.nodes():
-        print("A  %-20s %-20s %-20d" % (node, found.engine(node), 0))
+        print("A  %-20s %-20s %-20d" % (node, found.engine(node), found.is_frozen(node)))
     print("\n-- GROUP STATE\n-- %-15s %-20s %-10s %-15s %-15s\n" % ("Group", "System", "Probed", "AutoDisabled", "State"))
     for group in cvm.groups():
         for node in node_state.nodes():
@@ -129,7 +140,7 @@ def hares_verb(found, arguments, verb, words, given, names, systems):
         return 0
     if verb == "-display":
         rows = [row for name in wanted for row in resource_rows(found, name, systems)]
-        print_table("Resource", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
+        print_display("Resource", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
         return 0
     if verb == "-value" and len(words) >= 2:
         return print_value(resource_rows(found, words[0], systems), words[1], words[2:] or given.get("-sys") or [])
@@ -235,7 +246,7 @@ def hasys_verb(found, arguments, verb, words, given):
 def system_rows(found, node):
     busy = sum(1 for each in found.saved["operations"] if each["node"] == node)
     values = {
-        "AgentsStopped": "0", "AvailableCapacity": "100", "Capacity": "100", "CurrentLimits": "", "EngineRestarted": "0", "EngineVersion": "7.4.20.0", "Frozen": "0",
+        "AgentsStopped": "0", "AvailableCapacity": "100", "Capacity": "100", "CurrentLimits": "", "EngineRestarted": "0", "EngineVersion": "7.4.20.0", "Frozen": "%d" % found.is_frozen(node),
         "GUIIPAddr": "", "LLTNodeId": str(cvm.llt_id(node)), "NodeId": str(cvm.llt_id(node)), "NoAutoDisable": "0", "OnGrpCnt": str(len(found.groups_online(node))),
         "ShutdownTimeout": "600", "SysName": node, "SysState": found.engine(node), "SystemLocation": "", "TFrozen": "0", "TRSE": "0", "UpDownState": "Up" if found.is_up(node) else "Down",
         "UserInt": "0", "VCSFeatures": "NONE", "WaitingOperations": str(busy),

@@ -57,7 +57,7 @@ def listing(found, words, given, systems):
 def display(found, words, given, systems):
     names = words or [each["name"] for each in cvm.groups()]
     wanted = given.get("-attribute")
-    hacli.print_table("Group", [row for name in names for row in rows(found, name, systems) if not wanted or row[1] in wanted])
+    hacli.print_display("Group", [row for name in names for row in rows(found, name, systems) if not wanted or row[1] in wanted])
     return 0
 
 

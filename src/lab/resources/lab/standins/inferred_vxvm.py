@@ -40,7 +40,7 @@ VXCONFIGD_DISABLED = "mode: disabled"
 REMOTE_DISK = "REMOTE"
 
 # Section 2.7: the row of vxtask [K]; its header is the vendor's.
-VXTASK_ROW = "%6d           %s %5.2f%% %d/%d/%d VOLSTART %s"
+VXTASK_ROW = "%6d     - %s %5.2f%% %d/%d/%d VOLSTART %s"
 # `vxstat -f b` counts read-writeback recovery; its columns are in no source.
 VXSTAT_RECOVERY = "%-3s %-12s %10d %10d"
 
@@ -59,6 +59,7 @@ VCS_PARENT_ONLINE = "VCS WARNING V-16-1-10208 Group dependency is not met if gro
 VCS_CHILD_OFFLINE = "VCS WARNING V-16-1-10165 Online of group %s on system %s is rejected: dependency on group %s is not met\n"
 VCS_ONLINE_ELSEWHERE = "VCS WARNING V-16-1-10162 Group %s is not a parallel group and is online on system %s\n"
 VCS_PARALLEL = "VCS WARNING V-16-1-10166 Group %s is a parallel group: it cannot be switched\n"
+VCS_SYSTEM_FROZEN = "VCS WARNING V-16-1-10000 System %s is frozen\n"
 VCS_FAULTED = "VCS WARNING V-16-1-10167 Group %s is faulted on system %s: clear the fault first\n"
 VCS_ADMIN_WAIT = "VCS WARNING V-16-1-40155 Resource %s of group %s is waiting for administrator: operation is rejected\n"
 VCS_STOP_DISABLED = "VCS WARNING V-16-1-11025 hastop is rejected: EngineShutdown is %s\n"

@@ -79,6 +79,12 @@ class Vcs(Changes):
         waiting = self.waiting_for_administrator(group)
         return None if waiting is None else inferred_vxvm.VCS_ADMIN_WAIT % (waiting, group)
 
+    def is_frozen(self, node):
+        return self.fault(node, "frozen-system") is not None
+
+    def refuses_to_start(self, group, node):
+        return inferred_vxvm.VCS_SYSTEM_FROZEN % node if self.is_frozen(node) else self.refuses(group, node)
+
     def offline(self, name, node, propagate=False):
         refused = self.refuses(name, node)
         if refused is not None or name in self.saved["frozen"]:
@@ -103,7 +109,7 @@ class Vcs(Changes):
         return self._begin_operation("offline", name, node, [each for each in first if each is not None])
 
     def online(self, name, node):
-        refused = self.refuses(name, node)
+        refused = self.refuses_to_start(name, node)
         if refused is not None or name in self.saved["frozen"]:
             return refused
         group = cvm.group(name)
@@ -119,10 +125,10 @@ class Vcs(Changes):
         return None
 
     def can_run(self, name, node):
-        return self.engine(node) == RUNNING and all(self.is_online(each, node) for each in cvm.group(name)["requires"])
+        return self.engine(node) == RUNNING and not self.is_frozen(node) and all(self.is_online(each, node) for each in cvm.group(name)["requires"])
 
     def switch(self, name, to):
-        refused = self.refuses(name, to)
+        refused = self.refuses_to_start(name, to)
         if refused is not None or name in self.saved["frozen"]:
             return refused
         if cvm.group(name)["parallel"]:
@@ -216,7 +222,7 @@ class Vcs(Changes):
             for each in group["resources"]:
                 self.saved["resources"][each["name"]][node] = {"state": ONLINE if self._is_there(each, node) else OFFLINE, "flags": []}
         for group in groups():
-            if group["autoStart"] and not self.is_online(group["name"], node) and group["name"] not in self.saved["frozen"]:
+            if group["autoStart"] and not self.is_frozen(node) and not self.is_online(group["name"], node) and group["name"] not in self.saved["frozen"]:
                 self._begin_operation("online", group["name"], node, [], by_itself=True)
 
     def _is_there(self, resource, node):

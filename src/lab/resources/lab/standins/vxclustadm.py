@@ -90,7 +90,10 @@ def nodestate(verbose):
     }[known["cvm"]]
     print("state: " + state)
     member = known["cvm"] in (cvm.MEMBER, cvm.ABORTING)
-    if known["reason"] and (not member or inferred_vxvm.REASON_SHOWN_TO_MEMBERS):
+    terse = node_state.fault("nodestate-without-reason") is not None
+    if terse and verbose and not member:
+        print("        nodeId=%d" % cvm.llt_id(node_state.NODE))
+    if known["reason"] and not terse and (not member or inferred_vxvm.REASON_SHOWN_TO_MEMBERS):
         print("reason: " + known["reason"])
     if verbose and member:
         for line in details(found):

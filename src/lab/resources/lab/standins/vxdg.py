@@ -28,6 +28,8 @@ def main(program, arguments):
         print(inferred_vxvm.VXDG_HEADER)
     for each in imported(found):
         print("%-12s %-15s %s" % (each["name"], "enabled,shared,cds" if each["shared"] else "enabled,cds", group_id(each["name"])))
+    if found is not None and node_state.fault("disabled-private-group") is not None:
+        print("%-12s %-15s %d.16.%s" % ("backupdg", "disabled,cds", CREATED, node_state.NODE))
     return 0
 
 

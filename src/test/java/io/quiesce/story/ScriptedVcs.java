@@ -166,7 +166,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
         StringBuilder attributes = new StringBuilder(states);
         StringBuilder resources = new StringBuilder(resourceTypes()).append("data_mnt_res MountPoint global /data\n");
         for (String group : GROUPS) {
-            attributes.append(attributes(group));
+            attributes.append(attributes(group)).append("#\n");
             for (String node : nodes()) {
                 String state = state(group, node);
                 summary.append("B  %s %s Y N %s\n".formatted(group, node, state));
@@ -181,8 +181,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
                 .part(
                         "dependencies",
                         "#Parent Child Relationship\ndata_mnt cvm online local firm\noradb data_mnt online local firm")
-                .part("engine", engineShutdown)
-                .part("cfs", cfsStatus());
+                .part("engine", engineShutdown);
     }
 
     private String systemState(String node) {
@@ -213,13 +212,6 @@ public final class ScriptedVcs extends ScriptedVxvm {
                 oradb_res Type global %s
                 """
                 .formatted(databaseType);
-    }
-
-    private String cfsStatus() {
-        StringBuilder table = new StringBuilder("NODE CLUSTER MANAGER STATE CVM STATE\n");
-        nodes().forEach(node -> table.append("%s %srunning %srunning\n"
-                .formatted(node, runsMonitor(node) ? "" : "not-", isMember(node) ? "" : "not-")));
-        return table.toString();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,8 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Set<String> leftCleanly = new HashSet<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final ScriptedDisks disks = new ScriptedDisks(this);
+    private final Map<String, Instant> bootedAt = new HashMap<>();
+    private final Map<List<String>, UnaryOperator<String>> rewrites = new HashMap<>();
     private String master = "vb-1";
     private String primary = "vb-1";
     private int reconfigurations;
@@ -42,13 +45,14 @@ public class ScriptedVxvm extends ScriptedCluster {
     public ScriptedVxvm(Clock clock) {
         super("vx", clock, "vb-1", "vb-2");
         application("batch", "vb-2");
-        on(".*ask summary .*", (node, line) -> prints(monitor(new Framed(), node)));
-        on(".*ask nodestate .*", (node, line) -> prints(new Framed().part("nodestate", nodeState(node))));
+        on(".*ask summary .*", (node, line) -> answer(node, monitor(new Framed(), node)));
+        on(".*ask nodestate .*", (node, line) -> answer(node, new Framed().part("nodestate", nodeState(node))));
         on(
                 ".*ask recovery .*",
                 (node, line) -> prints(diskGroups(new Framed(), node).part("recovery", recoveredBlocks())));
-        on(".*ask nidmap .*", (node, line) -> prints(member(node)));
-        on(".*ask exports .*", (node, line) -> prints(openVolumes(node)));
+        on(".*ask nidmap .*", (node, line) -> answer(node, member(node)));
+        on(".*ask exports .*", (node, line) -> answer(node, openVolumes(node)));
+        on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.00"));
         on("cat /proc/mounts", (node, line) -> prints(mountTable(node)));
         on(".*\numount /data", (node, line) -> unmount(node));
         on(".*\nmount -t vxfs .* /data", (node, line) -> mount(node));
@@ -68,6 +72,24 @@ public class ScriptedVxvm extends ScriptedCluster {
         on(".*\nfsclustadm cfsdeinit", (node, line) -> stopCfs(node));
         on(".*\nvxclustadm stopnode", (node, line) -> leave(node));
         on(".*\nvxclustadm .* startnode", (node, line) -> join(node));
+    }
+
+    /** From now on, the node prints this section of its probes differently. */
+    public synchronized void rewrite(String node, String section, UnaryOperator<String> change) {
+        rewrites.put(List.of(node, section), change);
+    }
+
+    private CommandResult answer(String node, Framed sections) {
+        rewrites.forEach((key, change) -> {
+            if (key.get(0).equals(node)) {
+                sections.rewrite(key.get(1), change);
+            }
+        });
+        return prints(sections);
+    }
+
+    private Duration uptime(String node) {
+        return Duration.between(bootedAt.getOrDefault(node, Instant.EPOCH), timeOn(node));
     }
 
     public ScriptedDisks disks() {
@@ -161,6 +183,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     @Override
     public void booted(String node) {
+        bootedAt.put(node, timeOn(node));
         reasons.remove(node);
         withCfs.remove(node);
     }
@@ -363,7 +386,8 @@ public class ScriptedVxvm extends ScriptedCluster {
             return header;
         }
         double percent = Duration.between(lastLeave, timeOn(node)).toSeconds() / 600.0;
-        return header + String.format(Locale.ROOT, "198 RDWRBACK/R %05.2f%% 0/16777216/4096 VOLSTART journal", percent);
+        return header
+                + String.format(Locale.ROOT, "198 - RDWRBACK/R %05.2f%% 0/16777216/4096 VOLSTART journal", percent);
     }
 
     private String recoveredBlocks() {

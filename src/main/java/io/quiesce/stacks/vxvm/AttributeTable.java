@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  */
 public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
+    private static final Pattern OWN_LINE = Pattern.compile("\\s(?:Attribute|State|Flags|global|localclus)\\s");
     private static final Pattern HEADER = Pattern.compile("#?(?:Group|Resource)\\s+Attribute\\s+System\\s+Value\\s*");
     private static final Pattern ROW = Pattern.compile(
             "([A-Za-z0-9][A-Za-z0-9._-]*)\\s+([A-Za-z]+)\\s+([A-Za-z0-9._-]+)(?:\\s+(\\S|\\S.*\\S))?\\s*");
@@ -44,7 +45,7 @@ public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
     public record AttributeRow(String object, String attribute, String system, String value, String line) {}
 
     public static AttributeTable read(String program, List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii(program, lines);
+        VeritasOutput printed = VeritasOutput.afterBanner(program, lines, OWN_LINE);
         List<AttributeRow> rows = new ArrayList<>();
         Set<String> seen = new TreeSet<>();
         for (String line :

@@ -19,12 +19,14 @@ import java.util.regex.Pattern;
  */
 public record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<String, Set<String>> sets) {
 
+    private static final Pattern OWN_LINE =
+            Pattern.compile("Disk group:|\\sNAME\\b|ABLED|DETACHED|^\\s*[a-z][a-z0-9]?\\s");
     private static final Pattern HEADER = Pattern.compile("[A-Z][A-Z0-9]?\\s+NAME\\b.*");
     private static final Pattern RECORD = Pattern.compile("([a-z][a-z0-9]?)\\s+(\\S+)(?:\\s+(\\S.*))?");
     private static final Set<String> KERNEL_STATES = Set.of("ENABLED", "DETACHED", "DISABLED");
 
     public static RecordTable read(String group, List<String> lines) {
-        Reader reader = new Reader(group, VeritasOutput.ascii("vxprint -g " + group + " -ht", lines));
+        Reader reader = new Reader(group, VeritasOutput.afterBanner("vxprint -g " + group + " -ht", lines, OWN_LINE));
         reader.printed.filledLines().forEach(line -> reader.take(line.strip()));
         return reader.table();
     }
@@ -78,7 +80,7 @@ public record RecordTable(boolean named, Set<String> volumes, Set<String> logged
         }
 
         private void takeSet(String line, String name, List<String> rest) {
-            if (rest.size() != 4
+            if (rest.size() < 4
                     || !rest.get(3).matches("\\d{1,6}")
                     || sizesOfSets.put(name, Integer.valueOf(rest.get(3))) != null) {
                 throw printed.refuse(line, "'vt NAME RVG KSTATE STATE NVOLUME', each volume set once");
@@ -86,7 +88,7 @@ public record RecordTable(boolean named, Set<String> volumes, Set<String> logged
         }
 
         private void takeLog(String line, List<String> rest) {
-            if (rest.size() != 2) {
+            if (rest.size() < 2) {
                 throw printed.refuse(line, "'dc NAME PARENTVOL LOGVOL'");
             }
             logged.add(rest.get(0));

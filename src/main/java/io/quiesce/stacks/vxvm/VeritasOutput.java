@@ -12,6 +12,13 @@ import java.util.regex.Pattern;
  */
 public record VeritasOutput(String program, List<String> lines) {
 
+    /** Comments, separators, and the warnings of the shell and the loader. A header of VCS has no blank after its #. */
+    private static final Pattern NOISE = Pattern.compile(
+            "\\s*(?:#+(?:\\s.*)?|[-=_]{3}[-=_\\s]*|\\*{3}.*|\\S+: warning: setlocale: .*|ERROR: ld\\.so: .*)?");
+
+    /** After such a message, a listing may be incomplete. */
+    private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|CRITICAL):? V-\\d");
+
     public VeritasOutput {
         lines = List.copyOf(lines);
     }
@@ -23,7 +30,7 @@ public record VeritasOutput(String program, List<String> lines) {
      */
     public static VeritasOutput ascii(String program, List<String> lines) {
         VeritasOutput printed = new VeritasOutput(program, lines);
-        for (String line : lines) {
+        for (String line : printed.filledLines()) {
             if (!line.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
                 throw printed.refuse(line, "printable ASCII");
             }
@@ -31,18 +38,31 @@ public record VeritasOutput(String program, List<String> lines) {
         return printed;
     }
 
-    /** The lines that are not blank. */
-    public List<String> filledLines() {
-        return lines.stream().filter(line -> !line.isBlank()).toList();
+    /**
+     * Like {@link #ascii}, but skips a banner, such as a licence notice. An error message of Veritas is never skipped.
+     *
+     * @param ownLine occurs in the program's header and in anything that could be one of its rows
+     */
+    public static VeritasOutput afterBanner(String program, List<String> lines, Pattern ownLine) {
+        List<String> own = lines.stream()
+                .dropWhile(line ->
+                        !ownLine.matcher(line).find() && !ERROR.matcher(line).find())
+                .toList();
+        return ascii(program, own.isEmpty() ? lines : own);
     }
 
-    /** Returns the filled lines after the first, which must be the header. */
+    /** The lines that are neither blank nor noise. */
+    public List<String> filledLines() {
+        return lines.stream().filter(line -> !NOISE.matcher(line).matches()).toList();
+    }
+
+    /** Returns the filled lines after the first, which must be the header. A repeated header is skipped. */
     public List<String> linesBelow(Pattern header, String expected) {
         List<String> filled = filledLines();
         if (filled.isEmpty() || !header.matcher(filled.get(0)).matches()) {
             throw lacks(expected);
         }
-        return filled.subList(1, filled.size());
+        return filled.stream().filter(header.asMatchPredicate().negate()).toList();
     }
 
     public List<String> linesBelow(String title) {

@@ -35,7 +35,6 @@
  *     <td>{@code hacli.py}</td></tr>
  * <tr><td>{@code hastop -local}, {@code fsclustadm cfsdeinit}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
  *     <td>{@code hacli.py}, {@code cfs.py}</td></tr>
- * <tr><td>{@code cfscluster status}</td><td>{@code CfsCluster}</td><td>{@code cfs.py}</td></tr>
  * <tr><td>{@code fsclustadm showprimary}</td><td>{@code OpenAnswers}</td><td>{@code cfs.py}</td></tr>
  * <tr><td>{@code fsclustadm setprimary}, {@code mount}, {@code umount}, {@code vxumount}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
  *     <td>{@code cfs.py}</td></tr>

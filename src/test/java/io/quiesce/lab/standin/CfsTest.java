@@ -3,14 +3,8 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
-import io.quiesce.core.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
-import io.quiesce.stacks.vxvm.cluster.CfsNode;
-import io.quiesce.stacks.vxvm.cluster.CfsStatus;
-import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,31 +26,6 @@ class CfsTest {
         lab.faults("vx-1", "{\"cfscluster-layout\": {\"layout\": \"blocks\"}}");
         assertThat(lab.output("vx-1", "cfscluster status").replaceAll(" +", " "))
                 .contains(" Node : vx-1\n Cluster Manager : running\n CVM state : running\n");
-    }
-
-    @Test
-    void isReadByTheProductInEitherLayout() {
-        lab.closeAll("vx-4");
-        lab.leave("vx-4");
-        for (String faults : List.of("{}", "{\"cfscluster-layout\": {\"layout\": \"blocks\"}}")) {
-            lab.faults("vx-1", faults);
-
-            CfsStatus status = cfs("vx-1").orElseThrow();
-
-            assertThat(status.entries())
-                    .containsExactly(
-                            new CfsNode("vx-1", true, true),
-                            new CfsNode("vx-2", true, true),
-                            new CfsNode("vx-3", true, true),
-                            new CfsNode("vx-4", true, false));
-        }
-    }
-
-    private Optional<CfsStatus> cfs(String node) {
-        return new MemberProbe(lab.runner())
-                .read(new Target("vx-lab", node))
-                .orElseThrow()
-                .cfs();
     }
 
     @Test

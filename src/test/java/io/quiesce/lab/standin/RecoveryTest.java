@@ -46,7 +46,7 @@ class RecoveryTest {
                 .isEqualTo("oravol SYNC\narchvol SYNC\nlogvol SYNC\nrawvol SYNC\nrawvol_dcl ACTIVE\n");
         assertThat(lab.output("vx-1", "vxtask list"))
                 .startsWith("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n")
-                .containsPattern("(?m)^ +160 +RDWRBACK/R +\\d+\\.\\d\\d% 0/83886080/\\d+ VOLSTART oravol$");
+                .containsPattern("(?m)^ +160 +- RDWRBACK/R +\\d+\\.\\d\\d% 0/83886080/\\d+ VOLSTART oravol$");
         assertThat(lab.output("vx-2", "vxtask list").lines()).hasSize(1);
         assertThat(lab.output("vx-1", "vxstat -g webdg -f b")).contains("vol logvol");
         assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0xb\n", "leavers[0]=0x0\n");

@@ -265,4 +265,14 @@ class VcsTest {
         assertThat(lab.exitCode("vx-1", "hagrp -wait oradb State ONLINE -sys vx-1 -time 0"))
                 .isEqualTo(1);
     }
+
+    @Test
+    void separatesGroupsByAHashAndStartsNothingOnAFrozenSystem() {
+        lab.faults("vx-4", "{\"frozen-system\": {}}");
+
+        assertThat(lab.output("vx-1", "hagrp -display -attribute Frozen TFrozen -localclus"))
+                .contains("\n#\n");
+        assertThat(lab.output("vx-1", "hastatus -sum")).containsPattern("A +vx-4 +RUNNING +1");
+        assertThat(lab.on("vx-1", "hagrp -switch oradb -to vx-4").err()).contains("vx-4 is frozen");
+    }
 }

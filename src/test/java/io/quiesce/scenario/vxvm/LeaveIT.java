@@ -21,12 +21,16 @@ class LeaveIT extends VxScenarioIT {
 
     @Test
     void aSlaveLeavesAndComesBackWithItsGroupsAndApplications() {
+        hosts.fault("vx-1", "frozen-system", Map.of());
+        hosts.fault("vx-3", "disabled-private-group", Map.of());
+        hosts.fault("vx-3", "nodestate-without-reason", Map.of());
         Run leave = start(LEAVE, of("vx-3"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
                 .contains("You accept this", "(oracle, user oracle)");
         // the run stops oracle and collectord itself
         ShownFindings.of(leave)
                 .assertLacks(OpenVolumeCode.USED_BY_PROGRAMS)
+                .assertHas(VcsCode.SWITCHED_TO, "vx-2")
                 .assertHas(LeaveCode.GAB_PORTS_STAY_OPEN, ANY);
         assertThat(hosts.effects()).isEmpty();
 
@@ -72,7 +76,7 @@ class LeaveIT extends VxScenarioIT {
         hosts.mend("vx-1", "engine-shutdown");
         byHand("vx-1", "hastop -local");
         awaitEffect("engine stopped");
-        for (String unusualOutput : List.of("wording", "nodestate-layout", "cfscluster-layout", "vxtask-unsupported")) {
+        for (String unusualOutput : List.of("wording", "nodestate-layout", "vxtask-unsupported")) {
             hosts.nodes().forEach(node -> hosts.fault(node, unusualOutput, Map.of()));
         }
         Run rejoin = start(REJOIN, of("vx-1"));

@@ -468,4 +468,20 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         run.endsAt("End_NodeIsBack");
         assertThat(hosts.changes("join")).hasSize(2);
     }
+
+    @Test
+    void aRetryAfterUnreadableOutputSendsNoSecondRequest() {
+        hosts.fault("vb-2", Fault.REOPENED_AT_LEAVE);
+        hosts.rewrite("vb-2", "nodestate", text -> hosts.isLeaving("vb-2") ? "state: leaving" : text);
+        StoryRun run = start("vxvm-clean-leave", Map.of("node", "vb-2")).approve();
+        StoryRun.Question failure = run.failsAt("Task_LeaveCluster");
+
+        hosts.rewrite("vb-2", "nodestate", text -> text);
+        failure.answer("retry");
+        run.waitsFor("leave", "is open");
+        hosts.fix("vb-2", Fault.REOPENED_AT_LEAVE);
+
+        run.endsAt("End_NodeHasLeftCleanly");
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
 }

@@ -24,22 +24,29 @@ import java.util.regex.Pattern;
  */
 public record ClusterMode(boolean configd, CvmRole role, Optional<String> master, Optional<String> activity) {
 
+    /** The node tells nothing about its cluster. */
+    public static final ClusterMode UNKNOWN = new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
+
+    private static final Pattern OWN_LINE = Pattern.compile("(?:mode|master|primary|state|reconfig):");
     private static final Pattern MODE = Pattern.compile("\\s*mode:\\s+(enabled|disabled|booted|not-running)"
             + "(?::?\\s+cluster (?:(inactive)|active\\s+-\\s+(\\S.*?)))?\\s*");
-    private static final Pattern DETAIL = Pattern.compile("\\s*(master|primary|state|reconfig):\\s*(\\S|\\S.*\\S)\\s*");
+    private static final Pattern DETAIL = Pattern.compile("\\s*([a-z][a-z_ -]*):\\s*(\\S|\\S.*\\S)\\s*");
     private static final Pattern VERSION = Pattern.compile("\\s*Cluster running at protocol (\\d{1,6})\\s*");
 
     public static ClusterMode read(Section section) {
-        VeritasOutput printed = VeritasOutput.ascii("vxdctl -c mode", section.lines());
+        VeritasOutput printed = VeritasOutput.afterBanner("vxdctl -c mode", section.lines(), OWN_LINE);
         List<String> filled = printed.filledLines();
         if (filled.isEmpty() && section.ok()) {
-            return new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
+            return UNKNOWN;
         }
         Matcher mode = MODE.matcher(filled.isEmpty() ? "" : filled.get(0));
         if (!mode.matches()) {
             throw printed.lacks("'mode: enabled: cluster …', but it ended with " + section.code());
         }
         Map<String, String> details = details(printed, filled.subList(1, filled.size()));
+        if (details.containsKey("mode")) {
+            throw printed.lacks("'mode: …' once");
+        }
         boolean enabled = mode.group(1).equals("enabled");
         boolean omitsCluster = mode.group(2) == null && mode.group(3) == null;
         if (enabled && (omitsCluster || !section.ok())) {
@@ -59,7 +66,7 @@ public record ClusterMode(boolean configd, CvmRole role, Optional<String> master
             Matcher matcher = DETAIL.matcher(line);
             if (!matcher.matches()
                     || details.put(matcher.group(1).replace("primary", "master"), matcher.group(2)) != null) {
-                throw printed.refuse(line, "'master: …', 'state: …' or 'reconfig: …', each once");
+                throw printed.refuse(line, "lines such as 'master: …', each once");
             }
         }
         return details;
@@ -76,13 +83,13 @@ public record ClusterMode(boolean configd, CvmRole role, Optional<String> master
 
     /** Returns the cluster protocol version; empty if {@code vxdctl} fails or prints nothing. */
     public static OptionalInt protocol(Section section) {
-        VeritasOutput printed = VeritasOutput.ascii("vxdctl protocolversion", section.lines());
+        VeritasOutput printed = VeritasOutput.afterBanner("vxdctl protocolversion", section.lines(), VERSION);
         List<String> filled = printed.filledLines();
         if (!section.ok() || filled.isEmpty()) {
             return OptionalInt.empty();
         }
         Matcher version = VERSION.matcher(filled.get(0));
-        if (filled.size() > 1 || !version.matches()) {
+        if (!version.matches()) {
             throw printed.lacks("'Cluster running at protocol NN'");
         }
         return OptionalInt.of(Integer.parseInt(version.group(1)));

@@ -13,18 +13,18 @@ import java.util.regex.Pattern;
  */
 public final class FencingState {
 
+    private static final Pattern OWN_LINE = Pattern.compile("Fencing|\\sin\\s+state\\s");
     private static final String TITLE = "I/O Fencing Cluster Information:";
     private static final Pattern MEMBER = Pattern.compile("\\s*\\*?\\s*(\\d+)\\s+\\([^()]+\\)\\s*");
     private static final Pattern STATE =
             Pattern.compile("\\s*node\\s+(\\d+)\\s+in\\s+state\\s+\\d+\\s+\\(([^()]+)\\)\\s*");
-    private static final Pattern OTHER =
-            Pattern.compile("\\s*(?:=+|Fencing [A-Za-z0-9 ]+: \\S.*|Cluster Members:|RFSM State Information:)\\s*");
+    private static final Pattern OTHER = Pattern.compile("\\s*[A-Z][A-Za-z0-9/ ]*:(?:\\s.*)?");
 
     private FencingState() {}
 
     /** Whether any member is not {@code running}, for example because it is being fenced out or is still starting. */
     public static boolean isUnsettled(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("vxfenadm -d", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("vxfenadm -d", lines, OWN_LINE);
         Set<String> members = new TreeSet<>();
         Set<String> withState = new TreeSet<>();
         boolean unsettled = false;

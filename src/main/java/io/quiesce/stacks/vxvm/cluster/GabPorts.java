@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
  */
 public record GabPorts(Map<String, Set<Integer>> members, boolean jeopardy) {
 
+    private static final Pattern OWN_LINE = Pattern.compile("Port|membership|jeopardy");
     private static final Pattern PORT = Pattern.compile("Port ([a-z]) gen\\s+[0-9a-f]+ membership ([0-9 ;]+)");
     private static final Pattern REMARK =
-            Pattern.compile("\\s*(?:Port [a-z] gen\\s+[0-9a-f]+\\s+)?(jeopardy|visible)\\b[0-9 ;]*");
+            Pattern.compile("\\s*(?:Port [a-z] gen\\s+[0-9a-f]+\\s+)?(?:k_)?(jeopardy|visible)\\b[0-9 ;]*");
 
     /** GAB is not installed. */
     public static final GabPorts NONE = new GabPorts(Map.of(), false);
@@ -42,7 +43,7 @@ public record GabPorts(Map<String, Set<Integer>> members, boolean jeopardy) {
     }
 
     public static GabPorts read(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("gabconfig -a", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("gabconfig -a", lines, OWN_LINE);
         Map<String, Set<Integer>> members = new TreeMap<>();
         boolean jeopardy = false;
         for (String line : printed.linesBelow("GAB Port Memberships")) {
@@ -54,7 +55,7 @@ public record GabPorts(Map<String, Set<Integer>> members, boolean jeopardy) {
                 }
             } else if (remark.matches()) {
                 jeopardy |= remark.group(1).equals("jeopardy");
-            } else if (!line.matches("=+\\s*")) {
+            } else {
                 throw printed.refuse(line, "'Port a gen 967901 membership 01'");
             }
         }

@@ -17,18 +17,19 @@ import java.util.regex.Pattern;
  */
 public record IdMap(List<MappedNode> entries) {
 
+    private static final Pattern OWN_LINE = Pattern.compile("Nid|Joined|(?i:out of cluster)|\\s\\d+\\s+\\d+\\s");
     private static final String OUT = "Out of cluster: No mapping information available";
-    private static final Pattern HEADER = Pattern.compile("\\s*Name\\s+CVM Nid\\s+CM Nid\\s+State\\s*");
+    private static final Pattern HEADER = Pattern.compile("\\s*Name\\s+CVM Nid\\s+CM Nid\\s+State(?:\\s.*)?");
     private static final Pattern ROW =
             Pattern.compile("\\s*([A-Za-z0-9][A-Za-z0-9._-]*)\\s+(\\d{1,4})\\s+(\\d{1,4})\\s+"
-                    + "(Joined: (?:Master|Slave|Primary|Secondary)|(?i:Out of cluster))\\s*");
+                    + "(Joined: (?:Master|Slave|Primary|Secondary)|(?i:Out of cluster))(?:\\s.*)?");
 
     public IdMap {
         entries = List.copyOf(entries);
     }
 
     public static IdMap read(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("vxclustadm nidmap", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("vxclustadm nidmap", lines, OWN_LINE);
         List<String> filled = printed.filledLines();
         if (filled.size() == 1 && filled.get(0).strip().equals(OUT)) {
             return new IdMap(List.of());

@@ -27,8 +27,7 @@ import java.util.TreeMap;
  * @param recoveryBlocks the blocks read and written for resynchronisation, by volume ({@code group/name}); empty if not
  *     reported. They come from {@code vxstat -f b}, the second source of progress.
  * @param vcs empty if VCS is not installed or does not answer, see {@link #actor}
- * @param cfs where CVM runs according to {@code cfscluster}; empty if VCS does not answer or the program is not
- *     installed, which proves nothing about CVM
+ * @param unread why probes that the caller can do without could not be read; their facts are empty here
  */
 public record Member(
         String node,
@@ -46,18 +45,58 @@ public record Member(
         GabPorts ports,
         Actor actor,
         Optional<Vcs> vcs,
-        Optional<CfsStatus> cfs) {
+        List<String> unread) {
 
     public Member {
         groups = List.copyOf(groups);
         volumes = List.copyOf(volumes);
         tasks = List.copyOf(tasks);
         recoveryBlocks = Map.copyOf(recoveryBlocks);
+        unread = List.copyOf(unread);
     }
 
     /** Whether nodestate reports a member and vxdctl the master role. A disabled vxconfigd reports no role. */
     public boolean isMaster() {
         return membership.isMember() && mode.role() == CvmRole.MASTER;
+    }
+
+    public boolean hasGroupInDoubt() {
+        return groups.stream().anyMatch(DiskGroup::isInDoubt);
+    }
+
+    /**
+     * Decides which disabled disk groups are shared. One is private if other nodes list their groups, and none of them
+     * has it as shared or disabled. A member without any usable shared group may have lost its master, and with it all marks.
+     */
+    public Member comparedWith(Collection<Member> nodes) {
+        List<Member> others = nodes.stream()
+                .filter(other -> !other.node.equals(node) && other.mode.configd())
+                .toList();
+        boolean canTell = !others.isEmpty()
+                && !(membership.isMember() && DiskGroup.readableNames(groups).isEmpty());
+        List<DiskGroup> resolved = DiskGroup.resolved(
+                groups,
+                name -> canTell
+                        && others.stream()
+                                .flatMap(other -> other.groups.stream())
+                                .noneMatch(group -> group.name().equals(name) && (group.shared() || !group.enabled())));
+        return new Member(
+                node,
+                host,
+                membership,
+                ids,
+                mode,
+                fencing,
+                protocol,
+                resolved,
+                volumes,
+                layout,
+                tasks,
+                recoveryBlocks,
+                ports,
+                actor,
+                vcs,
+                unread);
     }
 
     public Optional<ServiceGroup> cvmGroup() {

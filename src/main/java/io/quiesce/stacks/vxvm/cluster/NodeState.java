@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,22 +16,24 @@ import java.util.regex.Pattern;
  * Administrator's Guide.
  *
  * <p>The first {@code state:} line is the node's state. A second one means that the master role is being handed on. A
- * member with a {@code reconfig:} line does not count as quiet either. A member must print every mask and the fields
- * after them, so that truncated output cannot read as quiet. The short form without {@code -v} is therefore accepted
- * only from a non-member.
+ * member with a {@code reconfig:} line does not count as quiet either. A member must print every mask and the sequence
+ * number, so that truncated output cannot read as quiet. The short form without {@code -v} is therefore accepted
+ * only from a non-member. Fields that no decision needs are ignored.
  *
  * <p>Bit n of a mask is the node with the CVM id n. In the indexed layout each mask holds 32 nodes, so bit n of mask i
  * is the node 32 i + n. This is inferred, not documented.
  */
 public final class NodeState {
 
-    private static final Pattern STATEMENT = Pattern.compile("\\s*(state|reason|reconfig):\\s+(\\S|\\S.*\\S)\\s*");
-    private static final Pattern FIELD = Pattern.compile("\\s*([A-Za-z_]+(?:\\[\\d{1,2}])?)=(\\S+)\\s*");
+    private static final Pattern OWN_LINE = Pattern.compile("(?:state|reason|reconfig):|^\\s*\\S+=\\S+\\s*$");
+    private static final Pattern STATEMENT = Pattern.compile("\\s*([a-z][a-z_ ]*):\\s+(\\S|\\S.*\\S)\\s*");
+    private static final Pattern FIELD = Pattern.compile("\\s*(\\w+(?:\\[\\d{1,2}])?)=(.*?)\\s*");
     private static final Pattern ID = Pattern.compile("-?\\d{1,4}");
     private static final Pattern HEX = Pattern.compile("0x[0-9a-f]{1,16}");
+    private static final Pattern INDEXED_MASK = Pattern.compile("0x[0-9a-f]{1,8}");
     private static final List<String> MASKS = List.of("members", "joiners", "leavers");
-    private static final Set<String> IDS = Set.of("nodeId", "masterId", "neighborId");
-    private static final Set<String> LAST_FIELDS = Set.of("reconfig_seqnum", "vxfen");
+    private static final Set<String> IDS = Set.of("nodeId", "masterId");
+    private static final String SEQUENCE = "reconfig_seqnum";
     private static final String SWITCHING = "master switching in progress";
     private static final int NODES_PER_MASK = 32;
 
@@ -47,7 +48,7 @@ public final class NodeState {
 
     /** @throws io.quiesce.core.command.Unreadable if the output is incomplete or in an unknown format */
     public static Membership read(List<String> lines) {
-        NodeState state = new NodeState(VeritasOutput.ascii("vxclustadm -v nodestate", lines));
+        NodeState state = new NodeState(VeritasOutput.afterBanner("vxclustadm -v nodestate", lines, OWN_LINE));
         state.printed.filledLines().forEach(state::take);
         return state.membership();
     }
@@ -67,24 +68,15 @@ public final class NodeState {
             return;
         }
         Matcher field = FIELD.matcher(line);
-        if (!field.matches() || !isKnown(field.group(1), field.group(2))) {
+        if (!field.matches()) {
             throw printed.refuse(line, "'state: …', 'reason: …', 'reconfig: …' or a field such as 'members=0xf'");
         }
-        if (fields.put(field.group(1), field.group(2)) != null) {
+        String name = field.group(1);
+        boolean isNeeded =
+                IDS.contains(name) || name.equals(SEQUENCE) || MASKS.contains(name.replaceFirst("\\[.*", ""));
+        if (isNeeded && fields.put(name, field.group(2)) != null) {
             throw printed.refuse(line, "one '" + field.group(1) + "' only");
         }
-    }
-
-    private static boolean isKnown(String name, String value) {
-        int bracket = name.indexOf('[');
-        String plain = bracket < 0 ? name : name.substring(0, bracket);
-        if (MASKS.contains(plain)) {
-            // an indexed mask has 32 bits
-            return HEX.matcher(value).matches() && (bracket < 0 || value.length() <= 10);
-        }
-        return (IDS.contains(name) && ID.matcher(value).matches())
-                || (name.equals("reconfig_seqnum") && HEX.matcher(value).matches())
-                || (name.equals("vxfen") && value.matches("[a-z]+"));
     }
 
     private Membership membership() {
@@ -92,10 +84,19 @@ public final class NodeState {
         String reason = statements.getOrDefault("reason", "");
         boolean switchingMaster =
                 states.size() > 1 || (state == MembershipState.MEMBER && statements.containsKey("reconfig"));
-        if (state != MembershipState.MEMBER && fields.isEmpty()) {
+        if (state == MembershipState.OUT && listsMembers()) {
+            throw printed.lacks("no members from a node that is out of the cluster");
+        }
+        if (state == MembershipState.OUT || (state != MembershipState.MEMBER && !fields.containsKey(SEQUENCE))) {
             return Membership.withoutIds(state, reason, switchingMaster);
         }
         return detailedMembership(state, reason, switchingMaster);
+    }
+
+    private boolean listsMembers() {
+        return fields.entrySet().stream()
+                .anyMatch(field -> field.getKey().startsWith("members")
+                        && !field.getValue().matches("(?:0x)?0+"));
     }
 
     private Membership detailedMembership(MembershipState state, String reason, boolean switchingMaster) {
@@ -104,19 +105,12 @@ public final class NodeState {
         Set<Integer> leavers = mask("leavers");
         OptionalInt nodeId = id("nodeId");
         OptionalInt masterId = id("masterId");
-        if (!fields.keySet().containsAll(LAST_FIELDS)) {
-            throw printed.lacks("reconfig_seqnum=… and vxfen=…");
-        }
-        if (state == MembershipState.OUT && !(members.isEmpty() && joiners.isEmpty() && leavers.isEmpty())) {
-            throw printed.lacks("no members from a node that is out of the cluster");
-        }
+
         if (state == MembershipState.MEMBER && (nodeId.isEmpty() || !members.contains(nodeId.getAsInt()))) {
             throw printed.lacks("the node itself among the members");
         }
-        String sequence = fields.getOrDefault("reconfig_seqnum", "");
-        return state == MembershipState.OUT
-                ? Membership.withoutIds(state, reason, switchingMaster)
-                : new Membership(state, reason, nodeId, masterId, members, joiners, leavers, sequence, switchingMaster);
+        String sequence = field(SEQUENCE, HEX);
+        return new Membership(state, reason, nodeId, masterId, members, joiners, leavers, sequence, switchingMaster);
     }
 
     private MembershipState state() {
@@ -136,27 +130,34 @@ public final class NodeState {
         };
     }
 
-    private String field(String name) {
-        return Optional.ofNullable(fields.get(name)).orElseThrow(() -> printed.lacks(name + "=…"));
+    private String field(String name, Pattern form) {
+        String value = fields.get(name);
+        if (value == null) {
+            throw printed.lacks(name + "=…");
+        }
+        if (!form.matcher(value).matches()) {
+            throw printed.refuse(name + "=" + value, "a number of the form " + form);
+        }
+        return value;
     }
 
     private OptionalInt id(String name) {
-        int id = Integer.parseInt(field(name));
+        int id = Integer.parseInt(field(name, ID));
         return id < 0 ? OptionalInt.empty() : OptionalInt.of(id);
     }
 
     private Set<Integer> mask(String name) {
-        String whole = fields.get(name);
+
         Set<Integer> ids = new TreeSet<>();
-        if (whole != null) {
+        if (fields.containsKey(name)) {
             if (fields.keySet().stream().anyMatch(key -> key.indexOf('[') >= 0)) {
                 throw printed.lacks("masks either with or without an index");
             }
-            addBits(ids, whole, 0);
+            addBits(ids, field(name, HEX), 0);
             return ids;
         }
         for (int index = 0; index < maskCount(); index++) {
-            addBits(ids, field(name + "[" + index + "]"), index);
+            addBits(ids, field(name + "[" + index + "]", INDEXED_MASK), index);
         }
         return ids;
     }

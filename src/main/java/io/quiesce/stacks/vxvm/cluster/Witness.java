@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.cluster;
 
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,14 +49,22 @@ public record Witness(String name, Member view) {
         return isIn(view.membership().joiners(), host);
     }
 
-    /** Whether cfscluster on this node shows CVM running on the host; false if cfscluster was not run. */
+    /** Whether VCS has the CVM group online on the host, or is still stopping it. */
     public boolean showsCvmOn(String host) {
-        return view.cfs().filter(cfs -> cfs.showsCvmOn(host)).isPresent();
+        return cvmGroupOn(host)
+                .filter(cvm ->
+                        cvm.flags(host).contains("ONLINE") || cvm.flags(host).contains("STOPPING"))
+                .isPresent();
     }
 
-    /** Whether cfscluster on this node shows CVM stopped on the host; false if cfscluster was not run. */
+    /** Whether VCS has the CVM group offline on the host. */
     public boolean showsNoCvmOn(String host) {
-        return view.cfs().filter(cfs -> cfs.showsNoCvmOn(host)).isPresent();
+        return cvmGroupOn(host).filter(cvm -> cvm.isOffline(host)).isPresent();
+    }
+
+    /** Empty unless VCS runs both here and on the host. */
+    private Optional<ServiceGroup> cvmGroupOn(String host) {
+        return view.vcs().filter(vcs -> vcs.runsOn(host)).flatMap(Vcs::cvm);
     }
 
     private boolean isIn(Set<Integer> mask, String host) {

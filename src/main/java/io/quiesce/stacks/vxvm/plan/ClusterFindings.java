@@ -76,7 +76,9 @@ final class ClusterFindings {
         joined.forEach(this::checkOwnName);
         checkSameMaster();
         answers.forEach(this::checkOutsiderIsNotCounted);
-        findings.addAll(new CfsFindings(cluster.name(), node, leaving, answers).all());
+        joined.forEach(this::checkVcsRuns);
+        answers.forEach((name, member) ->
+                member.unread().forEach(why -> findings.add(informs(name, CvmCode.PROBE_UNREAD, why))));
         answers.forEach(this::checkQuiet);
         answers.forEach(this::checkConfigd);
         checkJeopardy();
@@ -176,6 +178,18 @@ final class ClusterFindings {
                     member.host(),
                     mapped,
                     id.stream().boxed().toList()));
+        }
+    }
+
+    /** {@link GroupFindings} has the stricter rule for a node that leaves. */
+    private void checkVcsRuns(Witness member) {
+        List<String> witnesses = Witness.names(joined, witness -> witness.view()
+                .vcs()
+                .filter(vcs -> !vcs.runsOn(member.view().host()))
+                .isPresent());
+        if (!witnesses.isEmpty() && !(leaving && member.name().equals(node))) {
+            findings.add(needsConsent(member.name(), CvmCode.NO_CLUSTER_MANAGER, witnesses)
+                    .ofKind("no cluster manager"));
         }
     }
 

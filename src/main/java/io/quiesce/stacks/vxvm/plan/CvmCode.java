@@ -10,7 +10,7 @@ public enum CvmCode implements FindingCode {
     LEAVING_ALREADY("The node is leaving the cluster already."),
     CONFIGD_DISABLED("vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen."),
     ROLE_NOT_SETTLED("nodestate says that the node is a member, vxdctl that its role is not settled."),
-    OUT_BUT_CVM_RUNS("The node says that it is out of the cluster; cfscluster on it says that CVM runs here."),
+    PROBE_UNREAD("A probe could not be read, but the node was checked without it: {reason}.", "reason"),
     NODE_IS_SILENT("The node could not be checked: {reason}.", "reason"),
     UNKNOWN_MEMBER(
             "{witness} counts {host} as a member, and no node of the inventory that was checked is this one.",
@@ -25,17 +25,16 @@ public enum CvmCode implements FindingCode {
     OUTSIDER_IS_COUNTED("The node says that it is {state}; {witness} counts it as a member.", "state", "witness"),
     IN_TRANSITION("The node is {state} just now.", "state"),
     NOT_QUIET("The cluster is not quiet: {reconfiguration}.", "reconfiguration"),
-    GROUPS_DISABLED("Shared disk groups are disabled here, so vxconfigd has lost its master: {groups}.", "groups"),
+    GROUPS_DISABLED(
+            "Disk groups that may be shared are disabled here, so their volumes cannot be checked: {groups}.",
+            "groups"),
     JEOPARDY(
             "GAB reports a jeopardy (seen on {witnesses}): a member has one heartbeat link left. If that link"
                     + " fails too, the cluster cannot tell whether the node or the link is gone.",
             "witnesses"),
-    NOT_CONFIGURED(
-            "cfscluster on {witnesses} says that the cluster is not configured for data sharing (V-35-41): it"
-                    + " bears nothing out.",
-            "witnesses"),
+
     NO_CLUSTER_MANAGER(
-            "cfscluster on {witnesses} says that the cluster manager of this member does not run: VCS can do"
+            "hastatus on {witnesses} says that the cluster manager of this member does not run: VCS can do"
                     + " nothing there.",
             "witnesses"),
     VOLUME_UNUSABLE(
@@ -60,15 +59,7 @@ public enum CvmCode implements FindingCode {
             "mapped",
             "id"),
     TASK_DELAYS_LEAVE("A volume task runs: {task}. It would hold the leave up, or fail.", "task"),
-    TASK_DELAYS_JOIN("A volume task runs: {task}. The join may have to wait for it.", "task"),
-    MEMBER_WITHOUT_CVM(
-            "{witnesses} {witnesses|counts|count} the node as a member; cfscluster there says that CVM does not"
-                    + " run on it.",
-            "witnesses"),
-    OUTSIDER_WITH_CVM(
-            "{witnesses} {witnesses|does|do} not count the node as a member; cfscluster there says that CVM runs"
-                    + " on it.",
-            "witnesses");
+    TASK_DELAYS_JOIN("A volume task runs: {task}. The join may have to wait for it.", "task");
 
     private final FindingTemplate template;
 

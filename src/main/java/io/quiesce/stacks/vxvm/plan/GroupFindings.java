@@ -48,6 +48,12 @@ final class GroupFindings {
         if (!state.equals("RUNNING")) {
             findings.add(blocks(plan.node(), VcsCode.ENGINE_NOT_RUNNING, state));
         }
+        for (String system : vcs.frozenSystems()) {
+            findings.add(
+                    system.equals(host)
+                            ? needsConsent(plan.node(), VcsCode.SYSTEM_FROZEN)
+                            : informs(system, VcsCode.OTHER_SYSTEM_FROZEN));
+        }
         vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
     }
 

@@ -11,6 +11,7 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -54,6 +55,10 @@ public final class JoinFindings {
 
     private void checkNode(Member member, boolean somethingIsToBePutBack) {
         Membership membership = member.membership();
+        if (members.stream().flatMap(other -> other.vcs().stream()).anyMatch(vcs -> vcs.frozenSystems()
+                .contains(member.host()))) {
+            findings.add(blocks(node, VcsCode.SYSTEM_FROZEN));
+        }
         if (membership.isMember()) {
             // VCS joins a node automatically at boot, but does not undo the other changes of the leave
             findings.add(

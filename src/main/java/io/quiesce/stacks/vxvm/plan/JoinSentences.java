@@ -15,6 +15,6 @@ final class JoinSentences {
     }
 
     static String cvmDoesNotRun(List<String> witnesses) {
-        return SAYS_MEMBER + "; cfscluster on " + String.join(", ", witnesses) + " says that CVM does not run on it";
+        return SAYS_MEMBER + "; VCS on " + String.join(", ", witnesses) + " says that CVM does not run on it";
     }
 }

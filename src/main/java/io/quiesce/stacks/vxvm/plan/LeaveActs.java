@@ -41,7 +41,8 @@ public final class LeaveActs {
                 .sending(() ->
                         isByVcs ? ServiceGroups.line("offline", plan.cvmGroup(), plan.host()) : Clustering.STOP_NODE));
         String survivors = String.join(", ", plan.survivors());
-        acts.add(new PlannedAct(survivors, "check here, and on the node, that it has left").ofKind(StepKind.check));
+        acts.add(new PlannedAct(survivors, "confirm that %s has left the cluster".formatted(node))
+                .ofKind(StepKind.check));
         return List.copyOf(acts);
     }
 

@@ -13,6 +13,7 @@ import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.volumes.Openness;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,11 @@ public final class LeaveFindings {
         rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
         Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
         survey.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
+        if (survey.leaving() instanceof NotRead<Member> node
+                && survey.openness() instanceof NotRead<Openness> volumes
+                && !node.why().contains(volumes.why())) {
+            rules.findings.add(blocks(survey.node(), OpenVolumeCode.UNREADABLE, volumes.why()));
+        }
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Decides whether a node has left cleanly, from its own view and the survivors'. Has no side effects. */
@@ -30,9 +31,11 @@ public final class LeaveProof {
 
     private final LeavePlan plan;
     private final Witnesses witnesses;
+    private final BooleanSupplier hasStayedUp;
 
-    private LeaveProof(LeavePlan plan, Map<String, Reading<Member>> survivors) {
+    private LeaveProof(LeavePlan plan, Map<String, Reading<Member>> survivors, BooleanSupplier hasStayedUp) {
         this.plan = plan;
+        this.hasStayedUp = hasStayedUp;
         this.witnesses = Witnesses.of(survivors);
     }
 
@@ -64,7 +67,13 @@ public final class LeaveProof {
      * @param survivors the probe results of the survivors; two are needed, or one if the plan has only one
      */
     public static LeaveVerdict of(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
-        LeaveProof proof = new LeaveProof(plan, survivors);
+        return of(plan, node, survivors, () -> false);
+    }
+
+    /** @param hasStayedUp asked if the node gives no reason for its leave, since a node that has crashed gives none either */
+    public static LeaveVerdict of(
+            LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors, BooleanSupplier hasStayedUp) {
+        LeaveProof proof = new LeaveProof(plan, survivors, hasStayedUp);
         if (node instanceof NotRead<Member> failed) {
             return proof.ofSilentNode(failed.why());
         }
@@ -176,7 +185,7 @@ public final class LeaveProof {
         return open.isEmpty() ? Optional.empty() : Optional.of(LeaveProofSentences.portsOpen(open));
     }
 
-    /** The leave is not over while cfscluster shows CVM on the node. It asks VCS, which lags behind the kernel. */
+    /** The leave is not over while VCS, which lags behind the kernel, shows CVM on the node. */
     private Optional<String> cvmRunsClause(List<Witness> asked) {
         List<String> names = Witness.names(asked, witness -> witness.showsCvmOn(plan.host()));
         return names.isEmpty() ? Optional.empty() : Optional.of(LeaveProofSentences.cvmStillRuns(names));
@@ -190,7 +199,7 @@ public final class LeaveProof {
             return new LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
         }
         String reason = view.membership().reason();
-        return reason.equals(Membership.USER_INITIATED_STOP)
+        return reason.equals(Membership.USER_INITIATED_STOP) || (reason.isEmpty() && hasStayedUp.getAsBoolean())
                 ? new LeftCleanly()
                 : new LeftUncleanly(LeaveProofSentences.unexpectedReason(reason));
     }

@@ -36,7 +36,7 @@ final class LeaveProofSentences {
     }
 
     static String cvmStillRuns(Collection<String> witnesses) {
-        return "cfscluster still says that CVM runs on it (asked on %s)".formatted(String.join(", ", witnesses));
+        return "VCS still says that CVM runs on it (asked on %s)".formatted(String.join(", ", witnesses));
     }
 
     static String goneForSurvivors(String ownView, Witnesses survivors) {

@@ -46,6 +46,9 @@ public enum OpenVolumeCode implements FindingCode {
                     + " not VCS's own: its group does not go offline until somebody has unlocked it.",
             "mountPoint",
             "checkpoint"),
+    PRIMARY_UNKNOWN(
+            "fsclustadm -v showprimary names no primary of {mountPoint}, so the run does not move that role.",
+            "mountPoint"),
     PRIMARY_MOVES(
             "The node is the primary of the file system at {mountPoint}; {successor} takes that over.",
             "mountPoint",

@@ -34,6 +34,15 @@ public final class RebootFindings {
                         ? LeaveFindings.afterLeave(cluster, survey, plan)
                         : LeaveFindings.of(cluster, survey, plan))
                 .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
-        return Stream.concat(engine.stream(), ofLeave).sorted().toList();
+        return Stream.concat(engine.stream(), ofLeave.map(RebootFindings::forReboot))
+                .sorted()
+                .toList();
+    }
+
+    /** A frozen system can leave, but a reboot must also bring it back. */
+    private static Finding forReboot(Finding finding) {
+        return VcsCode.SYSTEM_FROZEN.id().equals(finding.code())
+                ? Finding.blocks(finding.subject(), VcsCode.SYSTEM_FROZEN)
+                : finding;
     }
 }

@@ -100,6 +100,9 @@ final class VolumeFindings {
         } else if (!mount.lockKey().isEmpty() && !mount.lockKey().equals(KEY_OF_VCS)) {
             findings.add(needsConsent(plan.node(), OpenVolumeCode.FOREIGN_KEY, mount.point(), mount.checkpoint()));
         }
+        if (!mount.isCheckpoint() && mount.primary().isEmpty()) {
+            findings.add(informs(plan.node(), OpenVolumeCode.PRIMARY_UNKNOWN, mount.point()));
+        }
         if (!mount.isCheckpoint() && mount.primary().equals(plan.host())) {
             findings.add(nextPrimary(mount)
                     .map(next -> informs(plan.node(), OpenVolumeCode.PRIMARY_MOVES, mount.point(), next))

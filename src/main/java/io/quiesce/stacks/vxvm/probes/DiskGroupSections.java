@@ -11,14 +11,22 @@ import io.quiesce.stacks.vxvm.volumes.VolumeLog;
 import io.quiesce.stacks.vxvm.volumes.VolumeRecords;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** The sections of the output of {@link Probes} that belong to one disk group. */
 public record DiskGroupSections(String name, List<Section> parts) {
 
-    List<SharedVolume> volumes() {
-        return mergedVolumes(name, only("volumes").lines(), only("records").lines());
+    /** Returns no volume if a listing is unreadable; the reader then has the reasons. */
+    List<SharedVolume> volumes(SectionReader reader) {
+        Optional<List<SharedVolume>> volumes = reader.parse(only("volumes"), lines -> VolumeRecords.read(name, lines));
+        Optional<RecordTable> table = reader.parse(only("records"), lines -> RecordTable.read(name, lines));
+        return volumes.isEmpty() || table.isEmpty()
+                ? List.of()
+                : reader.attempt(() -> mergedVolumes(
+                                name, only("volumes").lines(), only("records").lines()))
+                        .orElse(List.of());
     }
 
     /**
@@ -46,8 +54,9 @@ public record DiskGroupSections(String name, List<Section> parts) {
                 .toList();
     }
 
-    Layout layout() {
-        return PlexRecords.read(name, only("records").lines());
+    Layout layout(SectionReader reader) {
+        return reader.parse(only("records"), lines -> PlexRecords.read(name, lines))
+                .orElse(Layout.NONE);
     }
 
     /** Maps each volume set to its volumes. */

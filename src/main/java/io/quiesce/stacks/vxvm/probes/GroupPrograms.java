@@ -25,7 +25,7 @@ import java.util.TreeSet;
 @Sends(value = "hares -display", source = "Veritas InfoScale 7, hares(1M)")
 public final class GroupPrograms {
 
-    private static final String PROGRAM = "hares -display -attribute Group Type MonitorProcesses PathName";
+    private static final String PROGRAM = "hares -display -attribute Group Type MonitorProcesses PathName -localclus";
     private static final String WHAT = "the programs of the service groups";
     private static final Probes PROBES = new Probes().ask("programs", PROGRAM);
 

@@ -7,19 +7,18 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.vxvm.cluster.CfsCluster;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.NodeState;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads the state of one node of a CVM cluster, its view of the cluster, its shared volumes and VCS in one command.
@@ -32,14 +31,17 @@ import java.util.Set;
 @Sends(value = "vxtask list", source = "Veritas InfoScale 7, vxtask(1M)")
 @Sends(value = "gabconfig -a", source = "Veritas InfoScale 7, gabconfig(1M)")
 @Sends(value = "vxfenadm -d", source = "Veritas InfoScale 7, vxfenadm(1M)")
-@Sends(value = "vxprint -g … -lv", source = "Veritas InfoScale 7, vxprint(1M)")
+@Sends(value = "vxdg list", source = "Veritas InfoScale 7, vxdg(1M)")
+@Sends(value = "haclus -value EngineShutdown", source = "Veritas InfoScale 7, haclus(1M)")
+@Sends(value = "vxprint -g … -ht, -lv", source = "Veritas InfoScale 7, vxprint(1M)")
 @Sends(value = "hastatus -sum, hagrp, hares", source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
 public final class MemberProbe {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
+    private static final Pattern UPTIME = Pattern.compile("(?m)^(\\d{1,12})\\.\\d+ \\d");
     private static final Probes MEMBERSHIP = new Probes().ask("nodestate", "vxclustadm -v nodestate");
-    private static final Probes VCS = new Probes().vcs().endVcs();
+    private static final Probes VCS = new Probes().vcs();
     private static final Probes PROBES = new Probes()
             .ask("hostname", "uname -n")
             .ask("nodestate", "vxclustadm -v nodestate")
@@ -51,8 +53,6 @@ public final class MemberProbe {
             .ask("fencing", "vxfenadm -d")
             .shell("section serviceguard command -v cmviewcl\n")
             .vcs()
-            .ask("cfs", CfsCluster.PROGRAM)
-            .endVcs()
             .eachGroup()
             .ask("records", "vxprint -g \"$g\" -ht")
             .ask("volumes", "vxprint -g \"$g\" -lv")
@@ -74,22 +74,22 @@ public final class MemberProbe {
      * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
      */
     public Reading<Member> read(Target target) {
-        CommandResult result = runner.run(target, Command.read("member-look", PROBES.text(), DEADLINE));
-        return Reading.of(result, exited -> member(target.node(), exited));
+        return read(target, true);
     }
 
-    private static Reading<Member> member(String node, Exited exited) {
-        Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
-        Set<String> mustRun = Set.of("nodestate", "nidmap", "mode");
-        Set<String> mustSucceed = Set.of("hostname");
-        Optional<String> basicFailure = PROBES.firstFailure(sections, mustRun, mustSucceed);
-        if (basicFailure.isPresent()) {
-            return new Reading.NotRead<>(basicFailure.get(), exited);
-        }
-        // the state of the node decides which other probes must succeed
-        MemberAnswers answers = new MemberAnswers(sections);
-        Optional<String> failure = PROBES.firstFailure(sections, Set.of(), answers.requiredSections());
-        return Probes.readUnless(failure, exited, () -> answers.member(node));
+    /** Like {@link #read}, for a caller that only watches volumes, and so can do without VCS and I/O fencing. */
+    public Reading<Member> readStorage(Target target) {
+        return read(target, false);
+    }
+
+    private Reading<Member> read(Target target, boolean needsMonitor) {
+        CommandResult result = runner.run(target, Command.read("member-look", PROBES.text(), DEADLINE));
+        return Reading.of(result, exited -> {
+            Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
+            List<String> failures = PROBES.failures(sections, Set.of("nodestate", "nidmap", "mode"), Set.of());
+            return Probes.readUnless(failures, exited, () -> new MemberAnswers(PROBES, sections)
+                    .member(target.node(), exited, needsMonitor));
+        });
     }
 
     /**
@@ -116,17 +116,29 @@ public final class MemberProbe {
     private static Reading<Vcs> groups(Exited exited) {
         String what = "the look at the service groups";
         Sections sections = Sections.read(what, exited);
-        Section summary = Probes.only(sections, what, "summary");
-        Set<String> mustSucceed = new HashSet<>(VcsAnswers.requiredSections(summary));
-        mustSucceed.add("summary");
-        Optional<String> failure = VCS.firstFailure(sections, Set.of(), mustSucceed);
-        return Probes.readUnless(failure, exited, () -> VcsAnswers.read(sections));
+        return Probes.readUnless(VCS.failures(sections, Set.of(), Set.of("summary")), exited, () -> {
+            SectionReader required = new SectionReader(VCS, sections, what);
+            Optional<Vcs> vcs = VcsAnswers.read(required, new SectionReader(VCS, sections, what));
+            return required.result(exited, vcs::orElseThrow);
+        });
     }
 
     private static Reading<Membership> membership(Exited exited) {
         Sections sections = Sections.read("vxclustadm -v nodestate", exited);
-        Optional<String> failure = MEMBERSHIP.firstFailure(sections, Set.of("nodestate"), Set.of());
-        return Probes.readUnless(failure, exited, () -> Probes.only(sections, WHAT, "nodestate"))
-                .map(section -> NodeState.read(section.lines()));
+        List<String> failures = MEMBERSHIP.failures(sections, Set.of("nodestate"), Set.of());
+        return Probes.readUnless(
+                failures,
+                exited,
+                () -> new Reading.Read<>(
+                        NodeState.read(Probes.only(sections, WHAT, "nodestate").lines())));
+    }
+
+    /** Whether the node's last boot lies at least this far back; false if that cannot be read. */
+    public boolean hasBeenUpFor(Target target, Duration time) {
+        return runner.run(target, Command.read("time-since-boot", "cat /proc/uptime", SHORT)) instanceof Exited exited
+                && exited.ok()
+                && UPTIME.matcher(exited.out().text())
+                        .results()
+                        .anyMatch(up -> Long.parseLong(up.group(1)) > time.toSeconds());
     }
 }

@@ -1,10 +1,11 @@
 package io.quiesce.stacks.vxvm.probes;
 
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Unreadable;
 import io.quiesce.stacks.vxvm.VeritasNames;
-import io.quiesce.stacks.vxvm.VeritasOutput;
 import io.quiesce.stacks.vxvm.cluster.ClusterMode;
 import io.quiesce.stacks.vxvm.cluster.CvmRole;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,22 +41,64 @@ final class OpenAnswers {
     private static final String NO_FILE = "No such file or directory";
     private static final int NONE_FOUND = 1;
 
+    private final Probes probes;
+    private final SectionReader reader;
     private final Sections sections;
     private final boolean isOut;
     private final ClusterMode mode;
     private final MountTable mounts;
     private final List<DiskGroup> groups;
 
-    OpenAnswers(Sections sections) {
+    /** The substitutes for unreadable sections only let the others be parsed: {@link #read} then gives no result. */
+    OpenAnswers(Probes probes, Sections sections, Predicate<String> isPrivate) {
+        this.probes = probes;
         this.sections = sections;
-        this.isOut = NodeState.read(part("nodestate").lines()).state() == MembershipState.OUT;
-        this.mode = ClusterMode.read(part("mode"));
-        this.mounts = MountTable.read(part("mounts").lines());
-        this.groups = part("dgs").ok() ? DiskGroup.readAll(part("dgs").lines()) : List.of();
+        this.reader = new SectionReader(probes, sections, WHAT);
+        this.isOut = reader.attempt(
+                        () -> NodeState.read(part("nodestate").lines()).state() == MembershipState.OUT)
+                .orElse(false);
+        this.mode = reader.attempt(() -> ClusterMode.read(part("mode"))).orElse(ClusterMode.UNKNOWN);
+        this.mounts = reader.parse("mounts", MountTable::read).orElse(new MountTable(List.of()));
+        this.groups = DiskGroup.resolved(rows("dgs", DiskGroup::readAll), isPrivate);
+    }
+
+    Reading<Openness> read(Exited exited) {
+        boolean hasBasics = reader.problems().isEmpty();
+        Optional<String> doubt = hasBasics ? doubt() : Optional.empty();
+        if (doubt.isPresent()) {
+            return new Reading.NotRead<>(doubt.get(), exited);
+        }
+        probes.failures(sections, runnableSections(), requiredSections()).forEach(reader::refuse);
+        if (isOut) {
+            return reader.result(exited, () -> new Openness(0, List.of(), possiblySharedMounts(Map.of()), Map.of()));
+        }
+        List<DiskGroupSections> read =
+                Probes.groups(sections, hasBasics ? Optional.of(groups) : Optional.empty(), reader);
+        List<SharedVolume> volumes =
+                read.stream().flatMap(group -> group.volumes(reader).stream()).toList();
+        Uses uses = new Uses(
+                rows("swaps", HostUses::swaps),
+                rows("loops", HostUses::loops),
+                rows("exports", HostUses::exports),
+                processes());
+        return reader.result(exited, () -> openness(read, volumes, uses));
+    }
+
+    private record Uses(
+            List<String> swaps,
+            List<HostUses.Loop> loops,
+            List<HostUses.Export> exports,
+            List<OpenFiles.HoldingProcess> processes) {}
+
+    private List<OpenFiles.HoldingProcess> processes() {
+        return sections.find("files")
+                .filter(files -> files.code() <= NONE_FOUND)
+                .flatMap(files -> reader.attempt(() -> OpenFiles.read(files.lines())))
+                .orElse(List.of());
     }
 
     /** Explains why the node's list of volumes may be incomplete; empty if the list can be trusted. */
-    Optional<String> doubt() {
+    private Optional<String> doubt() {
         List<String> shared = DiskGroup.sharedNames(groups);
         return isOut ? doubtOutsideCluster(shared) : doubtInsideCluster(shared);
     }
@@ -86,7 +131,7 @@ final class OpenAnswers {
     }
 
     /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
-    Set<String> runnableSections() {
+    private Set<String> runnableSections() {
         Set<String> run = new HashSet<>();
         if (mounts.rows().stream().anyMatch(MountRow::isCluster)) {
             run.add("primary");
@@ -102,7 +147,7 @@ final class OpenAnswers {
      * mounted. A missing export table means no exports, and a missing {@code /dev/odm} means no Oracle Disk Manager.
      * lsof exits with 1 when it finds no process.
      */
-    Set<String> requiredSections() {
+    private Set<String> requiredSections() {
         if (isOut) {
             return Set.of();
         }
@@ -121,13 +166,7 @@ final class OpenAnswers {
         return needed;
     }
 
-    Openness openness() {
-        if (isOut) {
-            return new Openness(0, List.of(), possiblySharedMounts(Map.of()), Map.of());
-        }
-        List<DiskGroupSections> read = Probes.groups(sections, DiskGroup.readableNames(groups));
-        List<SharedVolume> volumes =
-                read.stream().flatMap(group -> group.volumes().stream()).toList();
+    private Openness openness(List<DiskGroupSections> read, List<SharedVolume> volumes, Uses uses) {
         Map<String, String> primaries = new HashMap<>();
         read.forEach(group -> addPrimaries(group, primaries));
         List<ClusterMount> mounted = possiblySharedMounts(primaries);
@@ -142,7 +181,7 @@ final class OpenAnswers {
                 .filter(SharedVolume::open)
                 .map(SharedVolume::key)
                 .collect(Collectors.toSet());
-        Map<String, List<Holder>> holders = holders(devices, open);
+        Map<String, List<Holder>> holders = holders(devices, open, uses);
         return new Openness(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders);
     }
 
@@ -157,13 +196,12 @@ final class OpenAnswers {
         return devices;
     }
 
-    private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open) {
+    private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open, Uses uses) {
         Holders holders = new Holders(mounts, devices);
-        // failed sections can be skipped: the caller has checked the required ones
-        lines("swaps").ifPresent(lines -> holders.addSwaps(HostUses.swaps(lines)));
-        lines("loops").ifPresent(lines -> holders.addLoops(HostUses.loops(lines)));
-        lines("exports").ifPresent(lines -> holders.addExports(HostUses.exports(lines)));
-        sections.find("files").ifPresent(files -> holders.addProcesses(OpenFiles.read(files.lines()), open));
+        holders.addSwaps(uses.swaps());
+        holders.addLoops(uses.loops());
+        holders.addExports(uses.exports());
+        holders.addProcesses(uses.processes(), open);
         return holders.byVolume(open);
     }
 
@@ -195,17 +233,18 @@ final class OpenAnswers {
         }
     }
 
-    /** Returns the primary's host name; empty if fsclustadm fails, as it does for a non-cluster file system. */
+    /** Returns the primary's host name; empty if fsclustadm names none. No volume is open or closed because of it. */
     private static String primary(Section section) {
-        if (!section.ok()) {
-            return "";
-        }
-        VeritasOutput printed = VeritasOutput.ascii("fsclustadm -v showprimary", section.lines());
-        return printed.onlyLine(VeritasNames.OF_HOST, "the name of one host");
+        List<String> hosts = section.lines().stream()
+                .map(String::strip)
+                .filter(VeritasNames.OF_HOST.asMatchPredicate())
+                .toList();
+        return section.ok() && hosts.size() == 1 ? hosts.get(0) : "";
     }
 
-    private Optional<List<String>> lines(String name) {
-        return Optional.of(part(name)).filter(Section::ok).map(Section::lines);
+    /** A program that failed has no rows. {@link #requiredSections} says whether that is acceptable. */
+    private <T> List<T> rows(String name, Function<List<String>, List<T>> parser) {
+        return part(name).ok() ? reader.parse(name, parser).orElse(List.of()) : List.of();
     }
 
     private Section part(String name) {

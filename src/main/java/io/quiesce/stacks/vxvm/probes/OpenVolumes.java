@@ -2,7 +2,6 @@ package io.quiesce.stacks.vxvm.probes;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
-import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sections;
@@ -10,8 +9,9 @@ import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reads on one node which shared volumes are open and who holds them: volume by volume, mount table, exports,
@@ -91,19 +91,16 @@ public final class OpenVolumes {
      * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
      */
     public Reading<Openness> read(Target target) {
-        CommandResult result = runner.run(target, Command.read("open-volumes", PROBES.text(), DEADLINE));
-        return Reading.of(result, OpenVolumes::openness);
+        return read(target, group -> false);
     }
 
-    private static Reading<Openness> openness(Exited exited) {
-        Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));
-        Optional<String> basicFailure = PROBES.firstFailure(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
-        if (basicFailure.isPresent()) {
-            return new Reading.NotRead<>(basicFailure.get(), exited);
-        }
-        OpenAnswers answers = new OpenAnswers(sections);
-        Optional<String> failure = answers.doubt()
-                .or(() -> PROBES.firstFailure(sections, answers.runnableSections(), answers.requiredSections()));
-        return Probes.readUnless(failure, exited, answers::openness);
+    /** @param isPrivate asked about each disabled disk group; the volumes of a private one need not be read */
+    public Reading<Openness> read(Target target, Predicate<String> isPrivate) {
+        CommandResult result = runner.run(target, Command.read("open-volumes", PROBES.text(), DEADLINE));
+        return Reading.of(result, exited -> {
+            Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));
+            List<String> failures = PROBES.failures(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
+            return Probes.readUnless(failures, exited, () -> new OpenAnswers(PROBES, sections, isPrivate).read(exited));
+        });
     }
 }

@@ -7,6 +7,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Unreadable;
 import io.quiesce.stacks.vxvm.RecordTable;
 import io.quiesce.stacks.vxvm.VeritasPath;
+import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Probes {
         return this;
     }
 
-    /** Adds the VCS probes. Probes added before the next {@link #endVcs} run only if VCS answers. */
+    /** Adds the VCS probes. All but the first run only if VCS answers. */
     Probes vcs() {
         return ask("summary", "hastatus -sum")
                 .shell("if [ \"$rc\" = 0 ]; then\n")
@@ -68,11 +69,8 @@ final class Probes {
                 .ask("attributes", VcsAnswers.GROUPS)
                 .ask("resources", VcsAnswers.RESOURCES)
                 .ask("dependencies", "hagrp -dep")
-                .ask("engine", VcsAnswers.ENGINE);
-    }
-
-    Probes endVcs() {
-        return shell("fi\n");
+                .ask("engine", VcsAnswers.ENGINE)
+                .shell("fi\n");
     }
 
     /** Appends shell code verbatim. */
@@ -95,34 +93,44 @@ final class Probes {
     }
 
     /**
-     * Describes the first probe that timed out, or was required and failed; empty if there is none.
+     * Describes each probe that timed out, or was required and failed.
      *
      * @param mustRun the sections whose program must have run, with any exit code
      * @param mustSucceed the sections whose program must have exited with 0
      */
-    Optional<String> firstFailure(Sections sections, Set<String> mustRun, Set<String> mustSucceed) {
-        String group = "";
-        for (Section section : sections.all()) {
-            group = section.name().equals("group") ? section.firstLine() : group;
-            String program =
-                    programs.getOrDefault(section.name(), section.name()).replace("\"$g\"", group);
-            if (section.killed()) {
-                return Optional.of("'" + program + "' did not answer within 15 s");
-            }
-            boolean absent = section.notInstalled() || section.code() == NOT_EXECUTABLE;
-            if (absent && (mustRun.contains(section.name()) || mustSucceed.contains(section.name()))) {
-                return Optional.of("'" + program + "' cannot be run: " + section.text());
-            }
-            if (!section.ok() && mustSucceed.contains(section.name())) {
-                return Optional.of("'" + program + "' ended with " + section.code() + ": " + section.text());
-            }
+    List<String> failures(Sections sections, Set<String> mustRun, Set<String> mustSucceed) {
+        return sections.all().stream()
+                .filter(section -> section.killed()
+                        || (isAbsent(section) && mustRun.contains(section.name()))
+                        || (!section.ok() && mustSucceed.contains(section.name())))
+                .map(section -> failureOf(sections, section))
+                .distinct()
+                .toList();
+    }
+
+    String failureOf(Sections sections, Section failed) {
+        String group = sections.all().stream()
+                .takeWhile(section -> section != failed)
+                .filter(section -> section.name().equals("group"))
+                .map(Section::firstLine)
+                .reduce("", (earlier, later) -> later);
+        String program =
+                "'" + programs.getOrDefault(failed.name(), failed.name()).replace("\"$g\"", group) + "'";
+        if (failed.killed()) {
+            return program + " did not answer within 15 s";
         }
-        return Optional.empty();
+        return program
+                + (isAbsent(failed) ? " cannot be run: " : " ended with " + failed.code() + ": ")
+                + failed.text();
+    }
+
+    private static boolean isAbsent(Section section) {
+        return section.notInstalled() || section.code() == NOT_EXECUTABLE;
     }
 
     /** Runs the parser only if there is no failure. */
-    static <T> Reading<T> readUnless(Optional<String> failure, Exited exited, Supplier<T> parser) {
-        return failure.isPresent() ? new Reading.NotRead<>(failure.get(), exited) : new Reading.Read<>(parser.get());
+    static <T> Reading<T> readUnless(List<String> failures, Exited exited, Supplier<Reading<T>> parser) {
+        return failures.isEmpty() ? parser.get() : new Reading.NotRead<>(String.join("; ", failures), exited);
     }
 
     /** Returns the only section with this name. A duplicate means corrupt output, and the first copy may be empty. */
@@ -162,6 +170,21 @@ final class Probes {
      * @throws Unreadable if the script looped over different groups
      */
     static List<DiskGroupSections> groups(Sections sections, List<String> expected) {
+        List<DiskGroupSections> groups = split(sections);
+        List<String> names = groups.stream().map(DiskGroupSections::name).toList();
+        if (!names.equals(expected)) {
+            throw new Unreadable("vxdg list", names.toString(), "the shared disk groups " + expected);
+        }
+        return groups;
+    }
+
+    /** Returns the groups that the script visited even if their list is unreadable, so that their faults show too. */
+    static List<DiskGroupSections> groups(Sections sections, Optional<List<DiskGroup>> listed, SectionReader reader) {
+        return listed.flatMap(all -> reader.attempt(() -> groups(sections, DiskGroup.readableNames(all))))
+                .orElseGet(() -> split(sections));
+    }
+
+    private static List<DiskGroupSections> split(Sections sections) {
         List<DiskGroupSections> groups = new ArrayList<>();
         for (Section section : sections.all()) {
             if (section.name().equals("group")) {
@@ -169,10 +192,6 @@ final class Probes {
             } else if (!groups.isEmpty()) {
                 groups.get(groups.size() - 1).parts().add(section);
             }
-        }
-        List<String> names = groups.stream().map(DiskGroupSections::name).toList();
-        if (!names.equals(expected)) {
-            throw new Unreadable("vxdg list", names.toString(), "the shared disk groups " + expected);
         }
         return groups;
     }

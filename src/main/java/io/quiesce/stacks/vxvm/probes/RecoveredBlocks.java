@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -49,10 +48,11 @@ public final class RecoveredBlocks {
 
     private static Reading<Map<String, Long>> blocks(Exited exited) {
         Sections sections = withoutEmptyGroups(Sections.read(WHAT, exited));
-        Optional<String> failure = PROBES.firstFailure(sections, Set.of(), Set.of("dgs", "recovery"));
-        if (failure.isPresent()) {
-            return new Reading.NotRead<>(failure.get(), exited);
-        }
+        List<String> failures = PROBES.failures(sections, Set.of(), Set.of("dgs", "recovery"));
+        return Probes.readUnless(failures, exited, () -> blocks(sections));
+    }
+
+    private static Reading<Map<String, Long>> blocks(Sections sections) {
         List<String> groups = DiskGroup.readableNames(
                 DiskGroup.readAll(Probes.only(sections, WHAT, "dgs").lines()));
         Map<String, Long> blocks = new TreeMap<>();

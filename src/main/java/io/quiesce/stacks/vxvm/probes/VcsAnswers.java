@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.probes;
 
-import io.quiesce.core.command.Section;
-import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Unreadable;
 import io.quiesce.stacks.vxvm.AttributeTable;
 import io.quiesce.stacks.vxvm.AttributeTable.AttributeRow;
@@ -15,10 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,9 +27,10 @@ import java.util.stream.Stream;
  */
 final class VcsAnswers {
 
-    static final String STATES = "hagrp -state";
-    static final String GROUPS = "hagrp -display -attribute Parallel Frozen TFrozen SystemList";
-    static final String RESOURCES = "hares -display -attribute Group Type State Flags MountPoint CVMDeportOnOffline";
+    static final String STATES = "hagrp -state -localclus";
+    static final String GROUPS = "hagrp -display -attribute Parallel Frozen TFrozen SystemList -localclus";
+    static final String RESOURCES =
+            "hares -display -attribute Group Type State Flags MountPoint CVMDeportOnOffline -localclus";
     static final String ENGINE = "haclus -value EngineShutdown";
 
     private static final Pattern SHUTDOWN_WORD = Pattern.compile("[A-Z][A-Za-z]+");
@@ -43,35 +42,39 @@ final class VcsAnswers {
     private final AttributeTable resources;
     private final Map<String, Set<String>> requires;
 
-    VcsAnswers(List<String> states, List<String> groups, List<String> resources, List<String> dependencies) {
-        this.states = AttributeTable.read(STATES, states);
-        this.groups = AttributeTable.read(GROUPS, groups);
-        this.resources = AttributeTable.read(RESOURCES, resources);
-        this.requires = GroupDependencies.read(dependencies);
+    VcsAnswers(
+            AttributeTable states, AttributeTable groups, AttributeTable resources, Map<String, Set<String>> requires) {
+        this.states = states;
+        this.groups = groups;
+        this.resources = resources;
+        this.requires = requires;
     }
 
-    /** Returns the sections that must have exit code 0 if VCS answers. A cluster without groups needs fewer. */
-    static Set<String> requiredSections(Section summary) {
-        return SystemSummary.hasGroups(summary.lines())
-                ? Set.of("states", "attributes", "resources", "engine")
-                : Set.of("engine");
-    }
-
-    /** Parses the VCS sections. The caller must have checked that VCS answered. */
-    static Vcs read(Sections sections) {
-        Function<String, List<String>> lines =
-                part -> Probes.only(sections, MemberAnswers.WHAT, part).lines();
-        Map<String, String> systems = SystemSummary.read(lines.apply("summary"));
-        if (!SystemSummary.hasGroups(lines.apply("summary"))) {
-            requireNoGroup(lines.apply("states"));
-            return new Vcs(systems, List.of(), List.of(), engineShutdown(lines.apply("engine")), List.of());
+    /**
+     * Parses the VCS sections; empty if one of them fails. The caller must have checked that VCS answered.
+     *
+     * @param optional reads {@code EngineShutdown}, which only a reboot needs
+     */
+    static Optional<Vcs> read(SectionReader reader, SectionReader optional) {
+        Optional<SystemSummary> summary = reader.parse("summary", SystemSummary::read);
+        String engine = optional.parse("engine", VcsAnswers::engineShutdown).orElse("");
+        if (summary.isPresent() && !summary.get().hasGroups()) {
+            return reader.attempt(() -> {
+                requireNoGroup(reader.part("states").lines());
+                return new Vcs(summary.get().states(), summary.get().frozen(), List.of(), List.of(), engine, List.of());
+            });
         }
-        return new VcsAnswers(
-                        lines.apply("states"),
-                        lines.apply("attributes"),
-                        lines.apply("resources"),
-                        lines.apply("dependencies"))
-                .vcs(systems, lines.apply("engine"));
+        var states = reader.parse("states", lines -> AttributeTable.read(STATES, lines));
+        var groups = reader.parse("attributes", lines -> AttributeTable.read(GROUPS, lines));
+        var resources = reader.parse("resources", lines -> AttributeTable.read(RESOURCES, lines));
+        // hagrp -dep fails where there are no dependencies
+        var requires = reader.attempt(
+                () -> GroupDependencies.read(reader.part("dependencies").lines()));
+        if (Stream.of(summary, states, groups, resources, requires).anyMatch(Optional::isEmpty)) {
+            return Optional.empty();
+        }
+        VcsAnswers answers = new VcsAnswers(states.get(), groups.get(), resources.get(), requires.get());
+        return reader.attempt(() -> answers.vcs(summary.get(), engine));
     }
 
     /** Confirms a summary without groups. If {@code hagrp -state} lists a group, the summary was truncated. */
@@ -81,7 +84,7 @@ final class VcsAnswers {
         }
     }
 
-    Vcs vcs(Map<String, String> systems, List<String> engine) {
+    Vcs vcs(SystemSummary summary, String engineShutdown) {
         Map<String, List<String>> byGroup = resourcesByGroup();
         List<ServiceGroup> all = byGroup.entrySet().stream()
                 .map(entry -> group(entry.getKey(), entry.getValue()))
@@ -95,7 +98,7 @@ final class VcsAnswers {
                 deporting.add(resource);
             }
         }
-        return new Vcs(systems, all, troubles, engineShutdown(engine), deporting);
+        return new Vcs(summary.states(), summary.frozen(), all, troubles, engineShutdown, deporting);
     }
 
     /** The resources of each group; a group without any has an empty list. */

@@ -10,6 +10,7 @@ import io.quiesce.core.facts.CheckReport;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.Remedy;
+import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.volumes.Plex;
@@ -42,6 +43,11 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
         List<CheckResult> results = new ArrayList<>(List.of(ofVolumes(members)));
         for (Member member : members) {
             String node = member.node();
+            if (member.actor() == Actor.UNCLEAR && !member.unread().isEmpty()) {
+                CheckReport report = new CheckReport("Service groups of " + node, node).node(node, "VCS unknown");
+                member.unread().forEach(report::line);
+                results.add(report.as(WARNING, "The state of VCS on %s cannot be read.".formatted(node)));
+            }
             Optional.ofNullable(recovery.silentNodes().get(node))
                     .map(why -> new CheckReport("Disk groups of " + node, node)
                             .node(node, "disk groups unusable")

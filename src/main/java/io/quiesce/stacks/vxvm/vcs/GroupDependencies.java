@@ -15,16 +15,17 @@ import java.util.regex.Pattern;
  */
 public final class GroupDependencies {
 
+    private static final Pattern OWN_LINE = Pattern.compile("Parent|V-16-1-50035|\\s(?:online|offline)\\s");
     private static final String NONE = "V-16-1-50035 No Group dependencies are configured";
-    private static final Pattern HEADER = Pattern.compile("#?Parent\\s+Child\\s+Relationship\\s*");
-    private static final Pattern ROW = Pattern.compile(
-            "(\\S+)\\s+(\\S+)\\s+(online|offline)\\s+(?:local|global|remote|site)(?:\\s+(?:firm|soft|hard))?\\s*");
+    private static final Pattern HEADER = Pattern.compile("#?Parent\\s+Child\\s+Relationship(?:\\s.*)?");
+    private static final Pattern ROW =
+            Pattern.compile("(\\S+)\\s+(\\S+)\\s+(online|offline)\\s+(?:local|global|remote|site)(?:\\s.*)?");
 
     private GroupDependencies() {}
 
     /** Maps each group to its children, the groups that must be online first. */
     public static Map<String, Set<String>> read(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("hagrp -dep", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("hagrp -dep", lines, OWN_LINE);
         List<String> filled = printed.filledLines();
         if (filled.size() == 1 && filled.get(0).strip().endsWith(NONE)) {
             return Map.of();

@@ -52,8 +52,8 @@ public final class GroupOrder {
     }
 
     /**
-     * Returns the first system in the group's list that can take the group over. That system must be a running member
-     * on which the group is not faulted and all its children are online. Empty if a child moves too: VCS would refuse.
+     * Returns the first system in the group's list that can take the group over. That system must be a running member,
+     * not frozen, on which the group is not faulted and all its children are online. Empty if a child moves too: VCS would refuse.
      *
      * @param members the hosts of the members that stay
      */
@@ -64,6 +64,7 @@ public final class GroupOrder {
         return group.systems().stream()
                 .filter(system -> !system.equals(host) && members.contains(system))
                 .filter(system -> "RUNNING".equals(vcs.systems().get(system)))
+                .filter(system -> !vcs.frozenSystems().contains(system))
                 .filter(system -> !group.flags(system).contains("FAULTED"))
                 .filter(system -> group.requires().stream()
                         .flatMap(child -> vcs.group(child).stream())

@@ -9,13 +9,15 @@ import java.util.Set;
  * VCS as one node sees it.
  *
  * @param systems the state of each system, such as {@code RUNNING} or {@code LEAVING}
+ * @param frozenSystems the systems on which VCS brings no group online
  * @param groups all service groups
  * @param troubles resources that wait for an administrator or cannot be taken offline
- * @param engineShutdown the cluster's attribute {@code EngineShutdown}
+ * @param engineShutdown the cluster's attribute {@code EngineShutdown}; empty if it could not be read
  * @param deporting resources whose {@code CVMDeportOnOffline} is 1
  */
 public record Vcs(
         Map<String, String> systems,
+        Set<String> frozenSystems,
         List<ServiceGroup> groups,
         List<ResourceTrouble> troubles,
         String engineShutdown,
@@ -23,6 +25,7 @@ public record Vcs(
 
     public Vcs {
         systems = Map.copyOf(systems);
+        frozenSystems = Set.copyOf(frozenSystems);
         groups = List.copyOf(groups);
         troubles = List.copyOf(troubles);
         deporting = List.copyOf(deporting);
@@ -49,5 +52,10 @@ public record Vcs(
 
     public boolean isMoving(String name, String system) {
         return group(name).filter(group -> group.isMoving(system)).isPresent();
+    }
+
+    /** Whether the engine of VCS runs on the system. Otherwise the states of its groups may be out of date. */
+    public boolean runsOn(String system) {
+        return Set.of("RUNNING", "LEAVING").contains(systems.getOrDefault(system, ""));
     }
 }

@@ -19,6 +19,9 @@ public enum VcsCode implements FindingCode {
     CLUSTER_SERVICE_STAYS(
             "The run cannot switch this group to another member, and never takes it offline, because VCS needs it."
                     + " Move it by hand, and start again."),
+    SYSTEM_FROZEN("The system is frozen, so VCS cannot bring its groups back online. Ask who froze it, and have it"
+            + " unfrozen (hasys -unfreeze)."),
+    OTHER_SYSTEM_FROZEN("The system is frozen in VCS, so no service group is switched to it."),
     ENGINE_NOT_RUNNING("VCS is {state} on this node, and takes no requests.", "state"),
     DEPORTS_ON_OFFLINE(
             "CVMDeportOnOffline is 1 for {resources}: if no other node has a volume open, its disk group is"
@@ -49,7 +52,7 @@ public enum VcsCode implements FindingCode {
             "system",
             "flag"),
     ENGINE_MAY_NOT_STOP(
-            "EngineShutdown is {value}, so VCS cannot be stopped on the node before its reboot. Set it to Enable,"
+            "EngineShutdown is {value?unknown}, so VCS cannot be stopped on the node before its reboot. Set it to Enable,"
                     + " DisableClusStop or PromptClusStop.",
             "value"),
     ENGINE_SHUTDOWN_PROMPTS(
@@ -75,5 +78,10 @@ public enum VcsCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == SYSTEM_FROZEN;
     }
 }

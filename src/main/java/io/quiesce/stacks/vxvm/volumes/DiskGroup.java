@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,17 +13,18 @@ import java.util.regex.Pattern;
  * One line of {@code vxdg list}. State words vary between versions, and unknown ones are ignored for a shared group.
  * An enabled group that is not marked as shared must have no unknown word: that could be a truncated "shared".
  *
- * @param shared also true for every disabled group. A shared group shows only as "disabled" on a node whose vxconfigd
- *     has lost the master.
+ * @param shared whether the group is marked as shared. A disabled group may have lost that mark, so only the other
+ *     nodes can tell: see {@link #isInDoubt}
  */
 public record DiskGroup(String name, boolean enabled, boolean shared) {
 
-    private static final Pattern HEADER = Pattern.compile("\\s*NAME\\s+STATE\\s+ID\\s*");
+    private static final Pattern OWN_LINE = Pattern.compile("NAME|abled|shared|\\d{6}\\.\\d+\\.");
+    private static final Pattern HEADER = Pattern.compile("\\s*NAME\\s+STATE\\s+ID(?:\\s.*)?");
     private static final Pattern ROW = Pattern.compile(
-            "\\s*([A-Za-z0-9_.-]+)\\s+(enabled|disabled)((?:,[a-z][a-z_-]*)*)\\s+(\\d+\\.\\d+\\.\\S+)\\s*");
+            "\\s*([A-Za-z0-9_.-]+)\\s+(enabled|disabled)((?:,[a-z][a-z_-]*)*)\\s+(\\d+\\.\\d+\\.\\S+)(?:\\s.*)?");
 
     public static List<DiskGroup> readAll(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("vxdg list", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("vxdg list", lines, OWN_LINE);
         List<DiskGroup> groups = new ArrayList<>();
         Set<String> names = new HashSet<>();
         List<String> filled = printed.filledLines();
@@ -39,7 +41,7 @@ public record DiskGroup(String name, boolean enabled, boolean shared) {
             if (enabled && !shared && !row.group(3).matches("(?:,cds)?")) {
                 throw printed.refuse(line, "a state that tells whether the group is shared");
             }
-            groups.add(new DiskGroup(row.group(1), enabled, shared || !enabled));
+            groups.add(new DiskGroup(row.group(1), enabled, shared));
         }
         return groups;
     }
@@ -55,5 +57,19 @@ public record DiskGroup(String name, boolean enabled, boolean shared) {
 
     public static List<String> disabledSharedNames(List<DiskGroup> groups) {
         return sharedNames(groups.stream().filter(group -> !group.enabled()).toList());
+    }
+
+    /** Whether this line alone does not tell if the group is shared. */
+    public boolean isInDoubt() {
+        return !enabled && !shared;
+    }
+
+    /** Takes each group in doubt for a shared one, unless it is known to be private. */
+    public static List<DiskGroup> resolved(List<DiskGroup> groups, Predicate<String> isPrivate) {
+        return groups.stream()
+                .map(group -> group.isInDoubt() && !isPrivate.test(group.name)
+                        ? new DiskGroup(group.name, false, true)
+                        : group)
+                .toList();
     }
 }

@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
 public final class HostUses {
 
     private static final Pattern EXPORT = Pattern.compile("(/\\S*)\\s+(\\S.*\\(\\S+\\))");
-    private static final Pattern SWAP_HEADER = Pattern.compile("Filename\\s+Type\\s+Size\\s+Used\\s+Priority\\s*");
-    private static final Pattern SWAP = Pattern.compile("(/\\S+)\\s+(?:partition|file)\\s+\\d+\\s+\\d+\\s+-?\\d+\\s*");
+    private static final Pattern SWAP_HEADER =
+            Pattern.compile("Filename\\s+Type\\s+Size\\s+Used\\s+Priority(?:\\s.*)?");
+    private static final Pattern SWAP =
+            Pattern.compile("(/\\S+)\\s+(?:partition|file)\\s+\\d+\\s+\\d+\\s+-?\\d+(?:\\s.*)?");
     private static final Pattern LOOP =
             Pattern.compile("(/dev/loop\\S+): \\[[^]]*]:\\d*\\s*\\((/.*?)(?: \\(deleted\\))?\\)(?:, .*)?");
 

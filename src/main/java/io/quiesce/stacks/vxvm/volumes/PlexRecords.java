@@ -33,7 +33,7 @@ public final class PlexRecords {
 
     private PlexRecords(String group, List<String> lines) {
         this.group = group;
-        this.printed = VeritasOutput.ascii("vxprint -g " + group + " -ht", lines);
+        this.printed = new VeritasOutput("vxprint -g " + group + " -ht", lines);
         printed.filledLines().forEach(line -> rows.add(List.of(line.strip().split("\\s+"))));
     }
 

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  */
 public final class RecoveryCount {
 
+    private static final Pattern OWN_LINE = Pattern.compile("TYP|^\\s*vol\\s");
     private static final Pattern HEADER = Pattern.compile("\\s*TYP\\s+NAME(?:\\s+[A-Z()a-z]+)+\\s*");
-    private static final Pattern TITLE = Pattern.compile("[A-Za-z ()/-]+");
+
     private static final Pattern SHORT =
             Pattern.compile("\\s*vol\\s+([A-Za-z0-9_.-]+)\\s+\\d+\\s+(\\d{1,18})(?:\\s+\\d+\\.\\d+)?\\s*");
     private static final Pattern LONG = Pattern.compile("\\s*vol\\s+([A-Za-z0-9_.-]+)\\s+\\d+\\s+\\d+\\s+(\\d{1,18})"
@@ -26,9 +27,9 @@ public final class RecoveryCount {
 
     /** Blocks by {@code group/volume}. */
     public static Map<String, Long> read(String group, List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("vxstat -g " + group + " -f b", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("vxstat -g " + group + " -f b", lines, OWN_LINE);
         Map<String, Long> blocks = new TreeMap<>();
-        for (String line : linesBelowHeader(printed)) {
+        for (String line : printed.linesBelow(HEADER, "'TYP NAME …' and a row for each volume")) {
             Matcher row = LONG.matcher(line);
             long written = 0;
             if (row.matches()) {
@@ -42,17 +43,5 @@ public final class RecoveryCount {
             }
         }
         return blocks;
-    }
-
-    /** Only titles may stand above the header. */
-    private static List<String> linesBelowHeader(VeritasOutput printed) {
-        List<String> filled = printed.filledLines();
-        for (int i = 0; i < filled.size(); i++) {
-            if (HEADER.matcher(filled.get(i)).matches()) {
-                return filled.subList(i + 1, filled.size());
-            }
-            printed.match(TITLE, filled.get(i), "'TYP NAME …'");
-        }
-        throw printed.lacks("'TYP NAME …' and a row for each volume");
     }
 }

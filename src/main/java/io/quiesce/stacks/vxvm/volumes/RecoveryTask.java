@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One row of {@code vxtask list}. The parent's id is blank for a root task and shifts the columns, so a row is found
+ * One row of {@code vxtask list}. The parent's id is a dash or blank for a root task, so a row is found
  * by its {@code TYPE/STATE}. Versions whose tasks do not cover shared groups print the header alone. The Veritas Volume
  * Manager 5.0 Administrator's Guide names this limit.
  *
@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
  */
 public record RecoveryTask(String id, String type, boolean paused, double percent, String object) {
 
-    private static final Pattern HEADER = Pattern.compile("\\s*TASKID\\s+PTID\\s+TYPE/STATE\\s+PCT\\s+PROGRESS\\s*");
-    private static final Pattern ROW = Pattern.compile("\\s*(\\d+)\\s+(?:\\d+\\s+)?([A-Z][A-Z0-9_]*)/([A-Z])\\s+"
-            + "(\\d{1,3}(?:\\.\\d+)?)%\\s+(\\d+/\\S+)(?:\\s+(\\S|\\S.*\\S))?\\s*");
+    private static final Pattern OWN_LINE = Pattern.compile("TASKID|%|/[A-Z]\\s");
+    private static final Pattern HEADER =
+            Pattern.compile("\\s*TASKID\\s+PTID\\s+TYPE/STATE\\s+PCT\\s+PROGRESS(?:\\s.*)?");
+    private static final Pattern ROW = Pattern.compile("\\s*(\\d+)\\s+(?:(?:\\d+|-)\\s+)?([A-Z][A-Z0-9_]*)/([A-Z])\\s+"
+            + "(\\d{1,3}(?:\\.\\d+)?)%\\s+(\\S+)(?:\\s+(\\S|\\S.*\\S))?\\s*");
 
     public static List<RecoveryTask> readAll(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii("vxtask list", lines);
+        VeritasOutput printed = VeritasOutput.afterBanner("vxtask list", lines, OWN_LINE);
         List<RecoveryTask> tasks = new ArrayList<>();
         for (String line : printed.linesBelow(HEADER, "'TASKID PTID TYPE/STATE PCT PROGRESS'")) {
             Matcher row = ROW.matcher(line);

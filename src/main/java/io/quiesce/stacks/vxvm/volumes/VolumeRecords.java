@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VolumeRecords {
 
+    private static final Pattern OWN_LINE = Pattern.compile("Disk group:|Volume:|state:|flags:");
     private static final Pattern LINE = Pattern.compile("([A-Za-z][A-Za-z_]*(?: group)?):(?:\\s+(\\S|\\S.*\\S))?\\s*");
-    private static final Pattern IGNORED = Pattern.compile("recov_id=\\d+\\s*");
+    private static final Pattern IGNORED = Pattern.compile("[a-z_]+=\\S*(?:\\s.*)?");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]+");
     private static final Pattern STATE =
             Pattern.compile("state=([A-Z]+)\\s+kernel=(ENABLED|DETACHED|DISABLED)(?:\\s.*)?");
@@ -50,7 +51,7 @@ public final class VolumeRecords {
     /** Returns the group's volumes, possibly none. These records reveal only {@link VolumeLog#DRL} or {@link VolumeLog#NONE}. */
     public static List<SharedVolume> read(String group, List<String> lines) {
         String program = "vxprint -g " + group + " -lv";
-        VolumeRecords records = new VolumeRecords(group, VeritasOutput.ascii(program, lines));
+        VolumeRecords records = new VolumeRecords(group, VeritasOutput.afterBanner(program, lines, OWN_LINE));
         records.printed.filledLines().forEach(records::take);
         records.endVolume();
         return records.volumes;

@@ -63,7 +63,7 @@ class ClusterTablesTest {
     void aGroupThatIsDisabledMayBeAShared() {
         List<DiskGroup> groups = DiskGroup.readAll(lines("mysharedg disabled 1231954112.163.serverA\n"));
 
-        assertThat(groups).containsExactly(new DiskGroup("mysharedg", false, true));
+        assertThat(groups).singleElement().matches(DiskGroup::isInDoubt);
         assertThat(DiskGroup.readableNames(groups)).isEmpty();
     }
 
@@ -122,10 +122,11 @@ class ClusterTablesTest {
 
     @Test
     void readsSystems() {
-        assertThat(SystemSummary.read(lines(Samples.SUMMARY)))
+        assertThat(SystemSummary.read(lines(Samples.SUMMARY)).states())
                 .containsEntry("serverA", "RUNNING")
                 .containsEntry("serverB", "LEAVING");
-        assertThat(SystemSummary.read(lines(Samples.SUMMARY.replace("LEAVING", "NEW_STATE"))))
+        assertThat(SystemSummary.read(lines(Samples.SUMMARY.replace("LEAVING", "NEW_STATE")))
+                        .states())
                 .containsEntry("serverB", "NEW_STATE");
         assertUnreadable(() -> SystemSummary.read(lines(Samples.SUMMARY.replace("-- SYSTEM STATE", ""))));
     }

@@ -153,13 +153,6 @@ public final class Fixtures {
         boolean jeopardy;
         public Actor actor = Actor.VCS;
         public boolean vcsAnswers = true;
-        public boolean cfsIsThere = true;
-        public boolean cfsIsConfigured = true;
-
-        /** Overrides, by node, the CVM state that cfscluster shows on this node. */
-        public final Map<String, Boolean> cvmByCfs = new TreeMap<>();
-
-        public final Set<String> withoutManager = new TreeSet<>();
 
         private NodeBuilder(String name) {
             this.name = name;
@@ -202,6 +195,7 @@ public final class Fixtures {
         public final Set<String> silent = new LinkedHashSet<>();
         public final Map<String, Group> groups = new LinkedHashMap<>();
         public final Map<String, String> systems = new TreeMap<>();
+        public final Set<String> frozenSystems = new TreeSet<>();
         public final List<ResourceTrouble> troubles = new ArrayList<>();
         public String engineShutdown = "Enable";
         public List<String> deporting = List.of();
@@ -284,6 +278,7 @@ public final class Fixtures {
                     .filter(node -> node.state == MembershipState.MEMBER)
                     .forEach(node -> forget(node, name));
             node(name).isOut(Membership.USER_INITIATED_STOP);
+            groups.computeIfPresent("cvm", (any, cvm) -> cvm.on(name, "OFFLINE"));
             return this;
         }
 
@@ -315,7 +310,12 @@ public final class Fixtures {
 
         Vcs vcs() {
             return new Vcs(
-                    systems, groups.values().stream().map(Group::build).toList(), troubles, engineShutdown, deporting);
+                    systems,
+                    frozenSystems,
+                    groups.values().stream().map(Group::build).toList(),
+                    troubles,
+                    engineShutdown,
+                    deporting);
         }
 
         Member member(String name) {
@@ -336,24 +336,7 @@ public final class Fixtures {
                     new GabPorts(node.ports, node.jeopardy),
                     node.actor,
                     node.vcsAnswers ? Optional.of(vcs()) : Optional.empty(),
-                    node.vcsAnswers && node.cfsIsThere ? Optional.of(cfs(node)) : Optional.empty());
-        }
-
-        /** On a member, cfscluster agrees with that member's view. Elsewhere it shows each node's own state. */
-        private CfsStatus cfs(NodeBuilder on) {
-            List<CfsNode> entries = nodes.values().stream()
-                    .map(node -> new CfsNode(
-                            host(node.name),
-                            !on.withoutManager.contains(node.name),
-                            on.cvmByCfs.getOrDefault(
-                                    node.name,
-                                    on.state == MembershipState.MEMBER
-                                            ? Optional.ofNullable(on.ids.get(host(node.name)))
-                                                    .filter(MappedNode::isJoined)
-                                                    .isPresent()
-                                            : node.state == MembershipState.MEMBER)))
-                    .toList();
-            return new CfsStatus(on.cfsIsConfigured, entries);
+                    List.of());
         }
 
         public Reading<Member> look(String name) {

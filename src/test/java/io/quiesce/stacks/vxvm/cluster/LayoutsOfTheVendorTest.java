@@ -276,8 +276,9 @@ class LayoutsOfTheVendorTest {
                 """
                         + groups;
 
-        assertThat(SystemSummary.read(lines(text))).isEqualTo(Map.of("amber", "RUNNING", "birch", "REMOTE_BUILD"));
-        assertThat(SystemSummary.hasGroups(lines(text))).isEqualTo(!groups.isEmpty());
+        assertThat(SystemSummary.read(lines(text)).states())
+                .isEqualTo(Map.of("amber", "RUNNING", "birch", "REMOTE_BUILD"));
+        assertThat(SystemSummary.read(lines(text)).hasGroups()).isEqualTo(!groups.isEmpty());
     }
 
     @Test
@@ -316,42 +317,5 @@ class LayoutsOfTheVendorTest {
 
         assertThat(table.value("shop_sg", "SysDownPolicy")).isEmpty();
         assertThat(table.value("shop_sg", "SystemList").split("\\s+")).containsExactly("amber", "0", "birch", "1");
-    }
-
-    @Test
-    void cfsclusterWhereNothingIsConfigured() {
-        String text =
-                """
-                  NODE         CLUSTER MANAGER STATE            CVM STATE
-                amber          running                        not-running
-
-                  Error: V-35-41: Cluster not configured for data sharing application
-                """;
-        CfsStatus status = CfsCluster.read(lines(text));
-
-        assertThat(status).isEqualTo(new CfsStatus(false, List.of(new CfsNode("amber", true, false))));
-    }
-
-    @Test
-    void cfsclusterInBlocks() {
-        String text =
-                """
-
-                  Node             :  amber
-                  Cluster Manager  :  running
-                  CVM state        :  running
-                  No mount point registered with cluster configuration
-
-
-                  Node             :  birch
-                  Cluster Manager  :  running
-                  CVM state        :  not-running
-                  No mount point registered with cluster configuration
-
-                """;
-        CfsStatus status = CfsCluster.read(lines(text));
-
-        assertThat(status.entries())
-                .containsExactly(new CfsNode("amber", true, true), new CfsNode("birch", true, false));
     }
 }

@@ -10,7 +10,6 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Unreadable;
 import io.quiesce.stacks.vxvm.Mutations;
-import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.MemberProbeTest;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
@@ -21,14 +20,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damages the whole output of a probe, including headers and exit codes. */
 class LookMutationTest {
 
     private static final Target N1 = new Target("cvm", "n1");
-    private static final CfsStatus CFS = CfsCluster.read(Samples.lines(Samples.CFS_BLOCKS));
 
     /** Parses each damaged answer. Every readable one must pass the assertions of {@code permitted}. */
     private static <T> void hold(String whole, Function<Exited, Reading<T>> look, Consumer<T> permitted) {
@@ -70,25 +66,6 @@ class LookMutationTest {
         });
     }
 
-    /** The parser accepts cfscluster output that is cut between two nodes. The probe as a whole must refuse it. */
-    @ParameterizedTest
-    @ValueSource(strings = {Samples.CFS_TABLE, Samples.CFS_BLOCKS})
-    void aNodeOnWhichCvmRunsNeverReadsAsStoppedOrMissing(String whole) {
-        Mutations.hold(
-                whole,
-                lines -> new MemberProbe(MemberProbeTest.member()
-                                .part("cfs", String.join("\n", lines))
-                                .runner())
-                        .read(N1)
-                        .asOptional()
-                        .flatMap(Member::cfs)
-                        .orElseThrow(),
-                (text, read) -> {
-                    assertThat(read.configured()).isTrue();
-                    assertThat(read.entries()).containsExactlyInAnyOrderElementsOf(CFS.entries());
-                });
-    }
-
     @Test
     void aMemberInTroubleNeverReadsAsOneInOrder() {
         hold(MemberProbeTest.member().text(), exited -> new MemberProbe(always(exited)).read(N1), member -> {
@@ -99,7 +76,6 @@ class LookMutationTest {
                 assertThat(member.volumes()).anyMatch(SharedVolume::open).anyMatch(SharedVolume::needsRecovery);
             }
             member.vcs().ifPresent(vcs -> assertThat(vcs.groups()).hasSize(2));
-            assertThat(member.cfs()).isEqualTo(member.vcs().map(vcs -> CFS));
         });
     }
 }

@@ -147,13 +147,6 @@ class JoinFindingsTest extends VxvmFindingAssertions {
     }
 
     @Test
-    void blocksWhenCfsclusterSaysThatCvmRunsOnItAlready() {
-        cvm.node("vx1").cvmByCfs.put("vx2", true);
-
-        assertOnlyBlocks("vx2", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
-    }
-
-    @Test
     void blocksWhenThereIsNobodyToJoin() {
         cvm.left("vx1").left("vx3").left("vx4");
 

@@ -277,88 +277,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         }
     }
 
-    @Nested
-    class OfWhatCfsclusterSays {
+    @Test
+    void aMemberWithoutVcsNeedsConsent() {
+        cvm.systems.put("vx3.lab", "EXITED");
+        cvm.node("vx3").vcsAnswers = false;
 
-        private static final List<String> CODES = Stream.of(
-                        CvmCode.MEMBER_WITHOUT_CVM,
-                        CvmCode.OUTSIDER_WITH_CVM,
-                        CvmCode.OUT_BUT_CVM_RUNS,
-                        CvmCode.NO_CLUSTER_MANAGER,
-                        CvmCode.NOT_CONFIGURED)
-                .map(CvmCode::id)
-                .toList();
-
-        @Test
-        void blocksWhenCvmDoesNotRunOnANodeThatIsCounted() {
-            cvm.node("vx1").cvmByCfs.put("vx3", false);
-            cvm.node("vx4").cvmByCfs.put("vx3", false);
-            cvm.node("vx4").cvmByCfs.put("vx2", false);
-
-            assertThat(graver())
-                    .containsExactly(
-                            blocks("vx2", CvmCode.MEMBER_WITHOUT_CVM, List.of("vx4")),
-                            blocks("vx3", CvmCode.MEMBER_WITHOUT_CVM, List.of("vx1", "vx4")));
-        }
-
-        @Test
-        void blocksWhenCvmRunsOnANodeThatIsNotCounted() {
-            cvm.left("vx3").node("vx1").cvmByCfs.put("vx3", true);
-
-            assertBlocks("vx3", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
-        }
-
-        @Test
-        void blocksWhenCvmRunsOnANodeThatSaysItIsOut() {
-            cvm.left("vx3").node("vx3").cvmByCfs.put("vx3", true);
-
-            assertBlocks("vx3", CvmCode.OUT_BUT_CVM_RUNS);
-        }
-
-        @Test
-        void aStoppedClusterManagerBlocksOnlyOnTheLeavingNode() {
-            cvm.node("vx1").withoutManager.addAll(Set.of("vx2", "vx3"));
-            cvm.left("vx4").node("vx1").withoutManager.add("vx4");
-
-            assertThat(graver())
-                    .containsExactly(
-                            blocks("vx2", CvmCode.NO_CLUSTER_MANAGER, "vx1").ofKind("no cluster manager"),
-                            needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, "vx1")
-                                    .ofKind("no cluster manager"),
-                            needsConsent("vx4", RemainingCode.OTHER_NODE_IS_OUT));
-        }
-
-        @Test
-        void informsThatAnUnconfiguredCfsclusterProvesNothing() {
-            cvm.nodes.values().forEach(node -> {
-                node.cfsIsConfigured = false;
-                cvm.nodes.keySet().forEach(name -> node.cvmByCfs.put(name, false));
-            });
-
-            assertThat(graver()).isEmpty();
-            assertInforms("vx", CvmCode.NOT_CONFIGURED, List.of("vx1", "vx2", "vx3", "vx4"));
-        }
-
-        @Test
-        void saysNothingWhereItIsNotInstalled() {
-            cvm.nodes.values().forEach(node -> {
-                node.cfsIsThere = false;
-                node.withoutManager.add("vx3");
-            });
-
-            assertThat(findings()).extracting(Finding::code).doesNotContainAnyElementsOf(CODES);
-        }
-
-        @Test
-        void isNotComparedWhileTheClusterIsNotQuiet() {
-            cvm.node("vx1").leavers = Set.of(2);
-            cvm.node("vx1").cvmByCfs.put("vx3", false);
-
-            assertThat(graver())
-                    .contains(blocks("vx", CvmCode.NOT_QUIET, "vx3.lab is leaving"))
-                    .extracting(Finding::code)
-                    .doesNotContainAnyElementsOf(CODES);
-        }
+        assertThat(graver())
+                .containsExactly(needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, List.of("vx1", "vx2", "vx4"))
+                        .ofKind("no cluster manager"));
     }
 
     @Nested

@@ -107,19 +107,6 @@ class LeaveProofTest {
     }
 
     @Test
-    void isBorneOutWithoutCfsclusterAndWhereNothingIsConfigured() {
-        cvm.left("vx2").nodes.values().forEach(node -> node.cfsIsThere = false);
-        assertThat(verdict()).isEqualTo(new LeftCleanly());
-
-        cvm.nodes.values().forEach(node -> {
-            node.cfsIsThere = true;
-            node.cfsIsConfigured = false;
-            cvm.nodes.keySet().forEach(name -> node.cvmByCfs.put(name, false));
-        });
-        assertThat(verdict()).isEqualTo(new LeftCleanly());
-    }
-
-    @Test
     void leavesVolumesOutOfAccountThatWereRecoveringBefore() {
         cvm.node("vx1").volumes = List.of(ill("dg1/vol2", "NEEDSYNC"));
         planAgain();
@@ -230,18 +217,14 @@ class LeaveProofTest {
 
         /** VCS learns of the leave a moment later, so the step probes again. */
         @Test
-        void whileCfsclusterShowsCvmRunningOnIt() {
-            cvm.left("vx2").node("vx3").cvmByCfs.put("vx2", true);
-            assertNotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
-                    + " (asked on vx3)");
-
-            cvm.node("vx2").cvmByCfs.put("vx2", true);
-            assertNotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
-                    + " (asked on the node, vx3)");
+        void whileVcsShowsCvmRunningOnIt() {
+            cvm.left("vx2").groups.get("cvm").on("vx2", "PARTIAL", "STOPPING");
+            assertNotLeft("The node is out of the cluster, but VCS still says that CVM runs on it"
+                    + " (asked on the node, vx1, vx3, vx4)");
 
             cvm.silent.add("vx2");
-            assertNotLeft("The node does not answer: nothing was sent: no route; cfscluster still says"
-                    + " that CVM runs on it (asked on vx3)");
+            assertNotLeft("The node does not answer: nothing was sent: no route; VCS still says"
+                    + " that CVM runs on it (asked on vx1, vx3, vx4)");
         }
 
         @Test
@@ -416,12 +399,7 @@ class LeaveProofTest {
                 cvm -> cvm.node("vx1").fencing = true,
                 cvm -> cvm.node("vx1").members = new TreeSet<>(Set.of(0, 1, 2, 3)),
                 cvm -> cvm.node("vx1").ports.put("v", Set.of(1, LLT_OF_VX2, 3, 4)),
-                cvm -> cvm.node("vx1").cvmByCfs.put("vx2", true),
-                cvm -> cvm.node("vx2").cvmByCfs.put("vx2", true),
-                cvm -> {
-                    cvm.node("vx4").cfsIsConfigured = false;
-                    cvm.node("vx4").cvmByCfs.put("vx2", true);
-                },
+                cvm -> cvm.groups.get("cvm").on("vx2", "ONLINE"),
                 cvm -> cvm.node("vx1").volumes = List.of(ill("dg1/vol1", "REPLAY")),
                 cvm -> cvm.node("vx1").tasks = List.of(resync(0, "vol1")),
                 cvm -> cvm.node("vx1").mode =

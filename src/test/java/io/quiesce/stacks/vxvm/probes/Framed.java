@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.probes;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Builds the raw output of a probe: each part has a header with its exit code, and a bar before each line. */
 public final class Framed {
@@ -28,6 +29,15 @@ public final class Framed {
                 .forEach(line -> framed.append('|').append(line).append('\n'));
         parts.put(name, framed.toString());
         return this;
+    }
+
+    /** Changes the text of a part, if there is one. */
+    public Framed rewrite(String name, UnaryOperator<String> change) {
+        if (!parts.containsKey(name)) {
+            return this;
+        }
+        String[] part = parts.get(name).split("[ \n]", 3);
+        return part(name, Integer.parseInt(part[1]), change.apply(part[2].replaceAll("(?m)^\\|", "")));
     }
 
     Framed without(String... names) {

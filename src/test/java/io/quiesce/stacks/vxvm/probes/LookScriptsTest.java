@@ -56,7 +56,6 @@ class LookScriptsTest {
                                 + " -dep) cat /answers/dependencies;; esac")
                 .prints("hares", Samples.RESOURCES)
                 .prints("haclus", "PromptClusStop\n")
-                .prints("cfscluster", Samples.CFS_TABLE)
                 .prints("vxstat", Samples.STATISTICS_SHORT);
     }
 
@@ -89,13 +88,12 @@ class LookScriptsTest {
                         "gabconfig <-a>",
                         "vxfenadm <-d>",
                         "hastatus <-sum>",
-                        "hagrp <-state>",
-                        "hagrp <-display> <-attribute> <Parallel> <Frozen> <TFrozen> <SystemList>",
+                        "hagrp <-state> <-localclus>",
+                        "hagrp <-display> <-attribute> <Parallel> <Frozen> <TFrozen> <SystemList> <-localclus>",
                         "hares <-display> <-attribute> <Group> <Type> <State> <Flags> <MountPoint>"
-                                + " <CVMDeportOnOffline>",
+                                + " <CVMDeportOnOffline> <-localclus>",
                         "hagrp <-dep>",
                         "haclus <-value> <EngineShutdown>",
-                        "cfscluster <status>",
                         "vxdg <list>",
                         "vxprint <-g> <mysharedg> <-ht>",
                         "vxprint <-g> <mysharedg> <-lv>",
@@ -113,21 +111,14 @@ class LookScriptsTest {
     }
 
     @Test
-    void skipsHagrpAndCfsclusterWhenVcsDoesNotAnswer() {
+    void skipsHagrpWhenVcsDoesNotAnswer() {
         PretendedNode node = underVcs().ends("hastatus", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine\n");
 
         Reading<Member> look = new MemberProbe(node).read(N1);
 
-        assertThat(look.orElseThrow().cfs()).isEmpty();
-        assertThat(node.asked()).noneMatch(line -> line.startsWith("cfscluster") || line.startsWith("hagrp"));
+        assertThat(look.orElseThrow().vcs()).isEmpty();
+        assertThat(node.asked()).noneMatch(line -> line.startsWith("hagrp"));
         assertThat(node.asked()).contains("vxdg <list>");
-    }
-
-    @Test
-    void withoutCfsclusterTheLookIsReadWithoutIt() {
-        PretendedNode node = underVcs().without("/bin/cfscluster");
-
-        assertThat(new MemberProbe(node).read(N1).orElseThrow().cfs()).isEmpty();
     }
 
     @Test

@@ -11,14 +11,13 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.cluster.Actor;
-import io.quiesce.stacks.vxvm.cluster.CfsNode;
-import io.quiesce.stacks.vxvm.cluster.CfsStatus;
 import io.quiesce.stacks.vxvm.cluster.ClusterMode;
 import io.quiesce.stacks.vxvm.cluster.CvmRole;
 import io.quiesce.stacks.vxvm.cluster.MappedNode;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.status.StorageResults;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
@@ -36,7 +35,6 @@ public class MemberProbeTest {
 
     private static final Target N1 = new Target("cvm", "n1");
     private static final Set<Integer> BOTH = Set.of(0, 1);
-    private static final String CFS_OF_TWO = Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverC"));
 
     private final Framed node = member();
 
@@ -58,7 +56,6 @@ public class MemberProbeTest {
                 .part("resources", Samples.RESOURCES)
                 .part("dependencies", Samples.DEPENDENCIES)
                 .part("engine", "PromptClusStop")
-                .part("cfs", Samples.CFS_BLOCKS)
                 .part("dgs", "mysharedg enabled,shared,cds 1231954112.163.serverA\n")
                 .part("group", "mysharedg")
                 .part("records", Samples.RECORDS)
@@ -187,82 +184,10 @@ public class MemberProbeTest {
     @Test
     void withoutVcsNobodyElseActs() {
         node.part("summary", 127, "timeout: failed to run command 'hastatus': No such file or directory")
-                .without("states", "attributes", "resources", "dependencies", "engine", "cfs");
+                .without("states", "attributes", "resources", "dependencies", "engine");
 
         assertThat(read().actor()).isEqualTo(Actor.NONE);
         assertThat(read().vcs()).isEmpty();
-    }
-
-    @Test
-    void readsWhereCvmRunsByCfscluster() {
-        assertThat(read().cfs().orElseThrow().entries())
-                .extracting(CfsNode::host)
-                .containsExactly("serverA", "serverB", "serverC", "serverD");
-
-        node.part("cfs", Samples.CFS_TABLE);
-        assertThat(read().cfs().orElseThrow().showsCvmOn("serverD")).isTrue();
-    }
-
-    @Test
-    void withoutCfsclusterNothingIsSaidOfIt() {
-        node.part("cfs", 127, "timeout: failed to run command 'cfscluster': No such file or directory");
-
-        assertThat(read().cfs()).isEmpty();
-        assertThat(read().actor()).isEqualTo(Actor.VCS);
-    }
-
-    @Test
-    void aCfsThatIsNotConfiguredIsKnownWhateverTheExitCode() {
-        node.part("cfs", 1, Samples.CFS_NOT_CONFIGURED);
-        assertThat(read().cfs().orElseThrow().configured()).isFalse();
-        assertThat(read().cfs().orElseThrow().entries()).hasSize(4);
-
-        node.part("cfs", 1, "Error: V-35-41: Cluster not configured for data sharing application");
-        assertThat(read().cfs()).contains(new CfsStatus(false, List.of()));
-
-        node.part("cfs", 1, "Error: V-35-99: something else");
-        assertThat(whyNot()).isEqualTo("'cfscluster status' ended with 1: Error: V-35-99: something else");
-    }
-
-    /** Output that is cut between two nodes looks complete. A missing node would not count as running CVM. */
-    @Test
-    void everyJoinedNodeIsShownByCfscluster() {
-        node.part("cfs", Samples.CFS_BLOCKS.substring(0, Samples.CFS_BLOCKS.indexOf("  Node             :  serverD")));
-        assertUnreadable(this::look)
-                .hasMessageContaining("cfscluster status printed", "Node             :  serverA")
-                .hasMessageContaining("expected the nodes [serverA, serverB, serverC, serverD]");
-
-        node.part("cfs", Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverD")));
-        assertUnreadable(this::look);
-    }
-
-    @Test
-    void cfsclusterMustShowEverySystemOfCvmOnWhichVcsRuns() {
-        outOfCluster();
-        String one = Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverB"));
-
-        node.part("cfs", CFS_OF_TWO);
-        assertThat(read().cfs().orElseThrow().showsCvmOn("serverB")).isTrue();
-
-        node.part("cfs", one);
-        assertUnreadable(this::look).hasMessageContaining("expected the nodes [serverA, serverB]");
-
-        node.part("summary", Samples.SUMMARY.replace("LEAVING", "FAULTED"));
-        assertThat(read().cfs().orElseThrow().entries()).hasSize(1);
-    }
-
-    @Test
-    void cfsclusterOutputWithAnUnknownNodeIsUnreadable() {
-        node.part("cfs", Samples.CFS_TABLE + "serverE        running                        running\n");
-
-        assertUnreadable(this::look).hasMessageContaining("and none but");
-    }
-
-    @Test
-    void whereVcsDoesNotAnswerNoAnswerOfCfsclusterIsExpected() {
-        node.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine");
-
-        assertUnreadable(this::look).hasMessageContaining("cfscluster status");
     }
 
     @Test
@@ -275,7 +200,7 @@ public class MemberProbeTest {
     @Test
     void aVcsThatDoesNotAnswerIsUnclear() {
         node.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine")
-                .without("states", "attributes", "resources", "dependencies", "engine", "cfs");
+                .without("states", "attributes", "resources", "dependencies", "engine");
 
         assertThat(read().actor()).isEqualTo(Actor.UNCLEAR);
         assertThat(read().vcs()).isEmpty();
@@ -303,8 +228,7 @@ public class MemberProbeTest {
                 .part("protocol", "Cluster is not running")
                 .part("fencing", 1, "VXFEN vxfenadm ERROR V-11-2-1101 Open failed for device: /dev/vxfen")
                 .part("ports", "GAB Port Memberships\n===\nPort a gen 967901 membership 01\n")
-                .part("tasks", "TASKID  PTID TYPE/STATE    PCT   PROGRESS")
-                .part("cfs", CFS_OF_TWO);
+                .part("tasks", "TASKID  PTID TYPE/STATE    PCT   PROGRESS");
 
         Member member = read();
 
@@ -340,9 +264,12 @@ public class MemberProbeTest {
         node.part("tasks", Samples.TASKS).part("ports", 1, "GAB gabconfig ERROR");
         assertThat(whyNot()).startsWith("'gabconfig -a' ended with 1");
         node.part("ports", 127, "").part("engine", 1, "VCS ERROR");
-        assertThat(whyNot()).startsWith("'haclus -value EngineShutdown' ended with 1");
+        assertThat(read().unread())
+                .singleElement()
+                .asString()
+                .startsWith("'haclus -value EngineShutdown' ended with 1");
         node.part("engine", "Enable").part("recovery", 1, "VxVM vxstat ERROR");
-        assertThat(whyNot()).startsWith("'vxstat -g mysharedg -f b' ended with 1");
+        assertThat(read().unread()).singleElement().asString().startsWith("'vxstat -g mysharedg -f b' ended with 1");
         node.part("nodestate", 127, "timeout: failed to run command 'vxclustadm'");
         assertThat(whyNot()).startsWith("'vxclustadm -v nodestate' cannot be run");
         node.part("dgs", 137, "");
@@ -418,5 +345,27 @@ public class MemberProbeTest {
         NotRead<Membership> membership = (NotRead<Membership>) new MemberProbe(hanging).membership(N1);
 
         assertThat(membership.why()).isEqualTo("'vxclustadm -v nodestate' did not answer within 15 s");
+    }
+
+    @Test
+    void volumesCanBeWatchedWhileVcsIsUnreadable() {
+        node.part("resources", "unheard of");
+
+        Member member = new MemberProbe(node.runner()).readStorage(N1).orElseThrow();
+
+        assertThat(member.volumes()).hasSize(2);
+        assertThat(member.actor()).isEqualTo(Actor.UNCLEAR);
+        assertThat(new StorageResults("cvm", Map.of("n1", new Reading.Read<>(member)), "assess")
+                        .all()
+                        .toString())
+                .contains("unheard of");
+        assertUnreadable(this::look);
+    }
+
+    @Test
+    void aNodeThatIsOutNeedsNeitherNodeMapNorTasks() {
+        outOfCluster().part("nidmap", "unheard of").part("tasks", "unheard of");
+
+        assertThat(read().unread()).hasSize(2);
     }
 }

@@ -7,12 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.stacks.vxvm.AttributeTable;
 import io.quiesce.stacks.vxvm.Samples;
+import io.quiesce.stacks.vxvm.vcs.GroupDependencies;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SystemSummary;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +27,16 @@ class VcsAnswersTest {
     private String dependencies = Samples.DEPENDENCIES;
 
     private Vcs read() {
-        return new VcsAnswers(lines(states), lines(groups), lines(resources), lines(dependencies))
-                .vcs(Map.of("serverA", "RUNNING"), List.of("Enable"));
+        return read(lines(states), lines(groups), lines(resources), lines(dependencies));
+    }
+
+    static Vcs read(List<String> states, List<String> groups, List<String> resources, List<String> dependencies) {
+        return new VcsAnswers(
+                        AttributeTable.read(VcsAnswers.STATES, states),
+                        AttributeTable.read(VcsAnswers.GROUPS, groups),
+                        AttributeTable.read(VcsAnswers.RESOURCES, resources),
+                        GroupDependencies.read(dependencies))
+                .vcs(SystemSummary.read(lines(Samples.SUMMARY)), "Enable");
     }
 
     @Test

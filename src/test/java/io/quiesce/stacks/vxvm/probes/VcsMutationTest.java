@@ -26,7 +26,7 @@ class VcsMutationTest {
 
     @Test
     void aSystemThatLeavesNeverReadsAsRunning() {
-        hold(Samples.SUMMARY, SystemSummary::read, (text, read) -> {
+        hold(Samples.SUMMARY, found -> SystemSummary.read(found).states(), (text, read) -> {
             assertThat(read).hasSize((int)
                     text.lines().filter(line -> line.startsWith("A ")).count());
             read.forEach(
@@ -100,11 +100,10 @@ class VcsMutationTest {
     }
 
     private static Vcs vcs(Map<String, List<String>> other) {
-        return new VcsAnswers(
-                        other.getOrDefault("states", lines(Samples.STATES)),
-                        other.getOrDefault("groups", lines(Samples.GROUP_ATTRIBUTES)),
-                        other.getOrDefault("resources", lines(Samples.RESOURCES)),
-                        other.getOrDefault("dependencies", lines(Samples.DEPENDENCIES)))
-                .vcs(Map.of(), List.of("Enable"));
+        return VcsAnswersTest.read(
+                other.getOrDefault("states", lines(Samples.STATES)),
+                other.getOrDefault("groups", lines(Samples.GROUP_ATTRIBUTES)),
+                other.getOrDefault("resources", lines(Samples.RESOURCES)),
+                other.getOrDefault("dependencies", lines(Samples.DEPENDENCIES)));
     }
 }

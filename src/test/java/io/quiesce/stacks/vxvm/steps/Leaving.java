@@ -90,12 +90,13 @@ public final class Leaving {
                 GabPorts.NONE,
                 Actor.VCS,
                 Optional.empty(),
-                Optional.empty());
+                List.of());
     }
 
     public static Vcs vcs(String group, boolean frozen, String type, String... states) {
         return new Vcs(
                 Map.of(),
+                Set.of(),
                 List.of(new ServiceGroup(
                         group,
                         true,

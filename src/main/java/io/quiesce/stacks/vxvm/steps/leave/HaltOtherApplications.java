@@ -7,8 +7,8 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
@@ -29,12 +29,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltOtherApplications implements Step {
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final RunValues values;
 
-    HaltOtherApplications(LeaveSteps steps, RunValues values) {
+    HaltOtherApplications(NodeRounds rounds, RunValues values) {
 
-        this.steps = steps;
+        this.rounds = rounds;
         this.values = values;
     }
 
@@ -42,13 +42,15 @@ final class HaltOtherApplications implements Step {
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
         Cluster cluster = context.cluster();
-        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         // marked first, so that what is halted before a skip is also halted again after a patch
         values.setDrained(context.runId(), List.of(plan.target()), true);
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
                 Optional<Outcome> unfinished = round.change(
-                        Verb.HALT, application, () -> round.take(record -> record.withApplication(application.name())));
+                        Verb.HALT,
+                        application,
+                        () -> round.recordAndOpenChange(record -> record.withApplication(application.name())));
                 if (unfinished.isPresent()) {
                     return unfinished.get();
                 }

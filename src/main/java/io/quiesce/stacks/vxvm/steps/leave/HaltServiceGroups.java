@@ -8,8 +8,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
@@ -33,17 +33,17 @@ import org.springframework.stereotype.Component;
 final class HaltServiceGroups implements Step {
 
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    HaltServiceGroups(LeaveRecords records, LeaveSteps steps) {
+    HaltServiceGroups(LeaveRecords records, NodeRounds rounds) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         records.change(context.runId(), record -> record.withNode(plan.node()));
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
@@ -69,7 +69,7 @@ final class HaltServiceGroups implements Step {
         if (no.isPresent()) {
             return no.get();
         }
-        round.take(record -> record.withGroup(move));
+        round.recordAndOpenChange(record -> record.withGroup(move));
         if (vcs.isMoving(group, host)) {
             return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
         }

@@ -10,8 +10,8 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import java.util.Optional;
@@ -31,17 +31,17 @@ final class HandOverMaster implements Step {
 
     private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    HandOverMaster(LeaveSteps steps) {
-        this.steps = steps;
+    HandOverMaster(NodeRounds rounds) {
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         SurveyedLeave approved = context.approvedPlan(SurveyedLeave.class);
         LeavePlan plan = approved.plan();
-        NodeRound round = steps.round(this, context, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(SKIPPING);
         Reading<Member> own = round.readMember();
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);

@@ -26,8 +26,8 @@ import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.volumes.Openness;
@@ -59,37 +59,38 @@ import org.springframework.stereotype.Component;
 final class LeaveCluster implements Step {
 
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Transcript transcript;
 
-    LeaveCluster(LeaveRecords records, LeaveSteps steps, Transcript transcript) {
+    LeaveCluster(LeaveRecords records, NodeRounds rounds, Transcript transcript) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
         this.transcript = transcript;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         LeaveRecord record = records.of(context.runId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
-            round.take(before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
-            steps.recordWait(context, plan, List.of());
+            round.recordAndOpenChange(
+                    before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
+            rounds.recordWait(context, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == LeaveProgress.BACK
                 || (record.leave() == LeaveProgress.OUT
                         && membership.asOptional().isPresent())) {
-            membership.asOptional().ifPresent(now -> steps.nodeChanges().closeIfJoined(context, now));
+            membership.asOptional().ifPresent(now -> rounds.nodeChanges().closeIfJoined(context, now));
             return round.failed(
                     MEMBER_AGAIN,
                     plan.node() + " was out of the cluster and is a member again."
                             + " It is not asked to leave a second time by this run.");
         }
         return record.isPastReturn()
-                ? followLeave(round, plan, record)
+                ? round.ifUnreadable(membership).orElseGet(() -> followLeave(round, plan, record))
                 : round.unlessItMayStop().orElseGet(() -> beginLeave(round, plan, record, membership));
     }
 
@@ -104,7 +105,7 @@ final class LeaveCluster implements Step {
             takeBack(round, plan);
             return lost.isSilence()
                     ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
-                    : round.failed(NOT_SENT, LeaveSteps.sentence(lost.why()));
+                    : round.failed(NOT_SENT, NodeRounds.sentence(lost.why()));
         }
         return recordAnswer(round, plan, record, answer)
                 .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
@@ -119,7 +120,10 @@ final class LeaveCluster implements Step {
                 return refused.get();
             }
         }
-        return awaitLeave(round, plan, openness);
+        // an unconfirmed request cannot be sent again without knowing the open volumes
+        return round.ifUnreadable(openness)
+                .filter(any -> record.leave() == LeaveProgress.ASKED)
+                .orElseGet(() -> awaitLeave(round, plan, openness));
     }
 
     /**
@@ -127,10 +131,10 @@ final class LeaveCluster implements Step {
      * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
      * is unnecessary, because the first answer is final.
      */
-    private static boolean mayAskAgain(
-            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+    private boolean mayAskAgain(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
         if (record.leave() == LeaveProgress.ACCEPTED) {
-            return plan.actor() == Actor.NONE;
+            // after a person's retry, the same command would be a second request
+            return plan.actor() == Actor.NONE && !wasAskedByEarlierAttempt(round);
         }
         AgreedUse agreed = round.agreedUse();
         return openness instanceof Reading.Read<Openness> read
@@ -140,9 +144,12 @@ final class LeaveCluster implements Step {
                                         .isEmpty()));
     }
 
-    /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
+    private boolean wasAskedByEarlierAttempt(NodeRound round) {
+return transcript.pointOfNoReturn(round.runId()).filter(point -> point.since().isBefore(round.context().since())).isPresent(); }
+
+/** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
-        steps.recordWait(round.context(), plan, obstacles);
+        rounds.recordWait(round.context(), plan, obstacles);
         return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 
@@ -151,9 +158,9 @@ final class LeaveCluster implements Step {
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
         if (round.context().approvedPlan(SurveyedLeave.class).detachesMirrors()) {
-            steps.nodeChanges().takeMirrors(round.context(), plan.node());
+            rounds.nodeChanges().openMirrors(round.context(), plan.node());
         }
-        round.take(before ->
+        round.recordAndOpenChange(before ->
                 before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.runId(), plan.node());
         round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
@@ -169,7 +176,7 @@ final class LeaveCluster implements Step {
         if (answer instanceof NotRead<ActReceipt>) {
             return Optional.empty();
         }
-        Optional<String> refusal = LeaveSteps.refusal(answer);
+        Optional<String> refusal = NodeRounds.refusal(answer);
         if (refusal.isPresent()) {
             takeBack(round, plan);
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
@@ -188,8 +195,8 @@ final class LeaveCluster implements Step {
 
     private void takeBack(NodeRound round, LeavePlan plan) {
         records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
-        round.isBack(ChangeKind.MEMBERSHIP, "");
-        round.isBack(ChangeKind.MIRRORS, "");
+        round.closeChange(ChangeKind.MEMBERSHIP, "");
+        round.closeChange(ChangeKind.MIRRORS, "");
         transcript.clearPointOfNoReturn(round.runId());
         round.note("%s has not taken the request to leave".formatted(plan.node()));
     }
@@ -197,16 +204,18 @@ final class LeaveCluster implements Step {
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
         Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
-        if (LeaveSteps.isOffTheNetwork(member)
+        if (NodeRounds.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             round.note("%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }
-        return waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors));
+        return round.ifAnyUnreadable(survivors)
+                .filter(any -> NodeRounds.isOffTheNetwork(member))
+                .orElseGet(() -> waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors)));
     }
 
     private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
-        steps.recordWait(round.context(), plan, List.of(reason));
-        return steps.again(round.context());
+        rounds.recordWait(round.context(), plan, List.of(reason));
+        return rounds.again(round.context());
     }
 }

@@ -18,7 +18,6 @@ import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveSurvey;
 import io.quiesce.stacks.vxvm.plan.RebootFindings;
 import io.quiesce.stacks.vxvm.probes.GroupPrograms;
-import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -100,7 +99,7 @@ public final class LeavePlanner {
     private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
         Map<String, Reading<Member>> looks = new TreeMap<>(new ClusterMembers(context).probeAll());
-        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(context.runner()).read(target));
+        Reading<Openness> openness = new ClusterMembers(context).openness(target);
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
         Applications applications = new Applications(context.runner());

@@ -10,8 +10,8 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.volumes.Openness;
@@ -31,17 +31,17 @@ final class ProveVolumesClosed implements Step {
     /** An unmount that has just returned may still hold its volume for a moment. */
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    ProveVolumesClosed(LeaveSteps steps) {
+    ProveVolumesClosed(NodeRounds rounds) {
 
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Reading<Openness> look = round.readOpenness();
         if (look instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);

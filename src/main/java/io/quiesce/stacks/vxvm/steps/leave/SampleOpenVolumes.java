@@ -7,8 +7,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.steps.drain.Drains;
@@ -27,18 +27,18 @@ final class SampleOpenVolumes implements Step {
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleOpenVolumes(LeaveSteps steps, Drains drains) {
-        this.steps = steps;
+    SampleOpenVolumes(NodeRounds rounds, Drains drains) {
+        this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);

@@ -13,8 +13,8 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroups;
@@ -47,17 +47,17 @@ import org.springframework.stereotype.Component;
 final class UnmountFileSystems implements Step {
 
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    UnmountFileSystems(LeaveRecords records, LeaveSteps steps) {
+    UnmountFileSystems(LeaveRecords records, NodeRounds rounds) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         // a file system leaves the mount table before umount has written its data
         return records.of(context.runId()).mounts().stream()
                 .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
@@ -116,7 +116,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
-        round.take(record -> record.withPrimary(primary.point()));
+        round.recordAndOpenChange(record -> record.withPrimary(primary.point()));
         Reading<ActReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
@@ -126,7 +126,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome takeOffline(NodeRound round, LeavePlan plan, Unmounting.TakeOffline offline) {
         GroupMove move = offline.move();
-        round.take(record -> record.withGroup(move.withoutSwitch()));
+        round.recordAndOpenChange(record -> record.withGroup(move.withoutSwitch()));
         String notOffline = "The service group %s is not offline on the node.".formatted(move.group());
         if (offline.isMoving()) {
             return round.againOrFailed(notOffline);
@@ -138,7 +138,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
-        round.take(record -> record.withMount(mount));
+        round.recordAndOpenChange(record -> record.withMount(mount));
         Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
         return round.afterRequest(
                 answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");

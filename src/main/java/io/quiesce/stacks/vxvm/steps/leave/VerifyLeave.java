@@ -17,10 +17,11 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveProof.LeaveVerdict;
+import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmSettings;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -58,14 +59,14 @@ final class VerifyLeave implements Step {
     private static final int SILENCES = 3;
 
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final VxvmSettings settings;
     private final Drains drains;
     private final Cautions cautions;
 
-    VerifyLeave(LeaveRecords records, LeaveSteps steps, VxvmSettings settings, Drains drains, Cautions cautions) {
+    VerifyLeave(LeaveRecords records, NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
         this.settings = settings;
         this.drains = drains;
         this.cautions = cautions;
@@ -74,7 +75,7 @@ final class VerifyLeave implements Step {
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
         if (context.approvedPlan(SurveyedLeave.class).resumes()
                 && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
@@ -83,7 +84,7 @@ final class VerifyLeave implements Step {
             return Outcome.done(Map.of("leftCleanly", true));
         }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
-        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
+        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors, () -> hasStayedUp(round));
         Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
         if (cleanSince.isPresent()) {
             return Duration.between(cleanSince.get(), context.now()).compareTo(settings.settleFor()) < 0
@@ -91,13 +92,22 @@ final class VerifyLeave implements Step {
                     : finishByCounters(round, plan, member, survivors);
         }
         boolean silent = member.asOptional().isEmpty();
-        if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
+        if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || NodeRounds.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
             Duration patience = settings.settleFor().multipliedBy(SILENCES);
             boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
             return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
         }
-        return round.againOrFailed(LeaveSteps.sentence(doubt(verdict).orElseThrow()));
+        return round.ifUnreadable(member)
+                .or(() -> round.ifAnyUnreadable(survivors).filter(any -> verdict instanceof LeaveVerdict.LeaveUnproven))
+                .orElseGet(() ->
+                        round.againOrFailed(NodeRounds.sentence(doubt(verdict).orElseThrow())));
+    }
+
+    private static boolean hasStayedUp(NodeRound round) {
+        Duration ofRun = Duration.between(
+                round.context().lease().takenAt(), round.context().now());
+        return new MemberProbe(round.runner()).hasBeenUpFor(round.node(), ofRun);
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */

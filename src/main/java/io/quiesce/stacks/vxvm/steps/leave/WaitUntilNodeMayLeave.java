@@ -9,17 +9,19 @@ import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.springframework.stereotype.Component;
 
 /** Waits for a quiet cluster and closed volumes, and stores the {@link LeaveObstacles} of each probe as a sample. */
@@ -39,32 +41,35 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitUntilNodeMayLeave implements Step {
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    WaitUntilNodeMayLeave(LeaveSteps steps) {
-        this.steps = steps;
+    WaitUntilNodeMayLeave(NodeRounds rounds) {
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        List<String> obstacles = new ArrayList<>(LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership)));
-        RemainingFindings.obstacles(
-                        context.cluster(), List.of(plan.node()), round.members().probeAll())
-                .stream()
+        BeforeLeave before = LeaveProbe.before(round, plan, membership);
+        Map<String, Reading<Member>> looks = round.members().probeAll();
+        List<String> obstacles = new ArrayList<>(LeaveObstacles.of(plan, before));
+        RemainingFindings.obstacles(context.cluster(), List.of(plan.node()), looks).stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .forEach(finding ->
                         obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
-        steps.recordWait(context, plan, obstacles);
-        return round.againWithin(
-                Duration.parse(context.input("drainLimit")), LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
+        rounds.recordWait(context, plan, obstacles);
+        Duration limit = Duration.parse(context.input("drainLimit"));
+        return round.ifUnreadable(before.openness())
+                .or(() -> before.groups().flatMap(round::ifUnreadable))
+                .or(() -> round.ifAnyUnreadable(looks))
+                .orElseGet(() -> round.againWithin(limit, LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles)));
     }
 }

@@ -15,8 +15,8 @@ import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
 import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import org.springframework.stereotype.Component;
@@ -35,24 +35,24 @@ import org.springframework.stereotype.Component;
 @Component
 final class CloseGabPorts implements Step {
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Cautions cautions;
 
-    CloseGabPorts(LeaveSteps steps, Cautions cautions) {
-        this.steps = steps;
+    CloseGabPorts(NodeRounds rounds, Cautions cautions) {
+        this.rounds = rounds;
         this.cautions = cautions;
     }
 
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Reading<Member> reading = round.readMember();
         if (reading instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
         Member node = reading.orElseThrow();
-        steps.nodeChanges().closeIfJoined(context, node.membership());
+        rounds.nodeChanges().closeIfJoined(context, node.membership());
         Outcome outcome = act(round, node);
         if (outcome instanceof Outcome.Failed) {
             // people may abandon the run here and reboot the node by hand

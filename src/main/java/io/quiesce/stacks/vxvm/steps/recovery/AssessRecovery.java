@@ -33,7 +33,8 @@ final class AssessRecovery implements Step {
     @Override
     public Outcome run(StepContext context) {
         String cluster = context.lease().cluster();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context)
+                .probeStorage(cluster, context.cluster().nodeNames());
         Recovery recovery = Recovery.of(looks);
         new TreeMap<>(recovery.silentNodes()).forEach((node, why) -> context.note(silenceSentence(node, looks, why)));
         for (DrainRow row : RecoveryRows.of(recovery)) {

@@ -18,7 +18,7 @@ import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -38,13 +38,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SampleRecovery implements Step {
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Drains drains;
     private final LeaveRecords records;
 
-    SampleRecovery(LeaveSteps steps, Drains drains, LeaveRecords records) {
+    SampleRecovery(NodeRounds rounds, Drains drains, LeaveRecords records) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
         this.drains = drains;
     }
 
@@ -66,17 +66,17 @@ public final class SampleRecovery implements Step {
 
     private Outcome sample(StepContext context, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeStorage(cluster.name(), nodes);
         Recovery recovery = Recovery.of(looks);
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
-            return steps.round(this, context, new Target(cluster.name(), silent))
+            return rounds.round(this, context, new Target(cluster.name(), silent))
                     .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
         Map<String, Member> members = Member.joinedAmong(looks);
         LeaveRecord own = records.of(context.runId());
         if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
-            return steps.round(this, context, new Target(cluster.name(), own.node()))
+            return rounds.round(this, context, new Target(cluster.name(), own.node()))
                     .disturbed(NO_ANSWER, "The node had rejoined, but is silent or out of the cluster now.");
         }
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
@@ -85,7 +85,7 @@ public final class SampleRecovery implements Step {
             rows.addAll(RecoveryRows.ofMirrors(
                     members.values(), records.toUndo(context).mirrors()));
             if (rows.isEmpty()) {
-                steps.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
+                rounds.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
             }
         }
         if (rows.isEmpty()) {

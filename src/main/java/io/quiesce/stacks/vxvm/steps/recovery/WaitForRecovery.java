@@ -10,8 +10,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.drain.DrainRow;
@@ -36,18 +36,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitForRecovery implements Step {
 
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Drains drains;
 
-    WaitForRecovery(LeaveSteps steps, Drains drains) {
-        this.steps = steps;
+    WaitForRecovery(NodeRounds rounds, Drains drains) {
+        this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RejoinPlan plan = RejoinPlan.approved(context);
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Map<String, Reading<Member>> looks = round.members().probeEach(plan.cluster(), plan.members());
         if (Member.answeredAmong(looks).isEmpty()) {
             Reading<Member> first = looks.values().iterator().next();
@@ -60,7 +60,7 @@ final class WaitForRecovery implements Step {
         }
         return round.on(plan.members().get(0))
                 .againWithin(
-                        LeaveSteps.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
+                        NodeRounds.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {

@@ -10,8 +10,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import java.util.List;
 import java.util.Optional;
@@ -34,21 +34,21 @@ final class BringGroupsBack implements Step {
     private static final String SKIPPING = "What is not back stays where it is.";
 
     private final TakenFromNode takenFromNode;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    BringGroupsBack(TakenFromNode takenFromNode, LeaveSteps steps) {
+    BringGroupsBack(TakenFromNode takenFromNode, NodeRounds rounds) {
         this.takenFromNode = takenFromNode;
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         NodeToRestore taken = takenFromNode.of(context);
-        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
+        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         return GroupsBack.bringNext(round, taken, group -> !group.mounts())
                 .orElseGet(() -> startNextApplication(
                         round,
-                        steps.nodeChanges().withLateHalts(taken.node().cluster(), context.runId(), taken.record())));
+                        rounds.nodeChanges().withLateHalts(taken.node().cluster(), context.runId(), taken.record())));
     }
 
     private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
@@ -67,7 +67,7 @@ final class BringGroupsBack implements Step {
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
-            round.isBack(ChangeKind.APPLICATION, name);
+            round.closeChange(ChangeKind.APPLICATION, name);
         }
         return Outcome.done();
     }

@@ -37,7 +37,7 @@ final class GroupsBack {
             if (group.isEmpty() || !group.get().isOnline(taken.host())) {
                 return Optional.of(bring(round, taken.host(), move.group(), group));
             }
-            round.isBack(ChangeKind.GROUP, move.group());
+            round.closeChange(ChangeKind.GROUP, move.group());
         }
         return Optional.empty();
     }

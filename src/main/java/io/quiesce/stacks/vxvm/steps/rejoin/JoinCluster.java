@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Described;
@@ -11,11 +12,13 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.cluster.Witnesses;
 import io.quiesce.stacks.vxvm.plan.JoinProof;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
@@ -23,8 +26,8 @@ import io.quiesce.stacks.vxvm.steps.recovery.RecoveryRows;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.drain.DrainRow;
@@ -64,32 +67,40 @@ final class JoinCluster implements Step {
     private static final String DRAIN = "join";
 
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
     private final Drains drains;
     private final Transcript transcript;
+    private final Cautions cautions;
 
-    JoinCluster(LeaveRecords records, LeaveSteps steps, Drains drains, Transcript transcript) {
+    JoinCluster(LeaveRecords records, NodeRounds rounds, Drains drains, Transcript transcript, Cautions cautions) {
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
         this.drains = drains;
         this.transcript = transcript;
+        this.cautions = cautions;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RejoinPlan plan = RejoinPlan.approved(context);
-        NodeRound round = steps.round(this, context, plan.target());
+        NodeRound round = rounds.round(this, context, plan.target());
         Reading<Member> own = round.readMember();
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
             // a long act outlives its step, so nothing else removes its job directory
             new Clustering(round.runner()).forgetJoin(round.node());
-            round.isBack(ChangeKind.MEMBERSHIP, "");
+            round.closeChange(ChangeKind.MEMBERSHIP, "");
+            cautions.clear(plan.cluster(), plan.node(), BeforeReboot.TOPIC, context.now());
             return finish(context, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
+        }
+        Optional<Outcome> unreadable = round.ifAnyUnreadable(others);
+        if (unreadable.isPresent()
+                && !Witnesses.of(others).suffice(plan.members().size())) {
+            return unreadable.get();
         }
         Membership membership = own.orElseThrow().membership();
         if (context.round() > 0 && JoinProof.wasTurnedAway(membership)) {
@@ -116,13 +127,13 @@ final class JoinCluster implements Step {
         List<Sample> samples = transcript.samples(round.runId(), DRAIN);
         Duration quiet = Duration.between(
                 quietSince(round.context().since(), samples), round.context().now());
-        return quiet.compareTo(LeaveSteps.drainLimit(round.context())) < 0
+        return quiet.compareTo(NodeRounds.drainLimit(round.context())) < 0
                 ? join(round, plan, verdict)
                 : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.refusedForNothing(quiet));
     }
 
     private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
-        Optional<String> refusal = LeaveSteps.refusal(
+        Optional<String> refusal = NodeRounds.refusal(
                 new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
         if (refusal.isEmpty()) {
             return awaitJoin(round, verdict);
@@ -146,12 +157,12 @@ final class JoinCluster implements Step {
             return waitWithoutLimit(round, verdict.why(), List.of());
         }
         recordWait(round, verdict.why(), List.of());
-        return round.againOrFailed(LeaveSteps.sentence(verdict.why()));
+        return round.againOrFailed(NodeRounds.sentence(verdict.why()));
     }
 
     private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
         recordWait(round, reason, recovering);
-        return steps.again(round.context());
+        return rounds.again(round.context());
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */

@@ -9,8 +9,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
@@ -37,17 +37,17 @@ final class MountFileSystems implements Step {
             "What is not mounted stays so, and the groups that need it stay where they are.";
 
     private final TakenFromNode takenFromNode;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    MountFileSystems(TakenFromNode takenFromNode, LeaveSteps steps) {
+    MountFileSystems(TakenFromNode takenFromNode, NodeRounds rounds) {
         this.takenFromNode = takenFromNode;
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         NodeToRestore taken = takenFromNode.of(context);
-        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
+        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         List<ClusterMount> mounts = LeaveRecord.lastFirst(taken.record().mounts());
         return GroupsBack.bringNext(round, taken, GroupMove::mounts).orElseGet(() -> mountNext(round, mounts));
     }
@@ -74,7 +74,7 @@ final class MountFileSystems implements Step {
                 return round.afterRequest(
                         answer, mount.point() + " could not be mounted", mount.point() + " is not mounted.");
             }
-            round.isBack(ChangeKind.MOUNT, mount.point());
+            round.closeChange(ChangeKind.MOUNT, mount.point());
         }
         return Outcome.done();
     }

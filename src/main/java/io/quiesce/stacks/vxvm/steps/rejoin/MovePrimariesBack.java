@@ -9,13 +9,14 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -34,18 +35,18 @@ final class MovePrimariesBack implements Step {
 
     private final TakenFromNode takenFromNode;
     private final LeaveRecords records;
-    private final LeaveSteps steps;
+    private final NodeRounds rounds;
 
-    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, LeaveSteps steps) {
+    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, NodeRounds rounds) {
         this.takenFromNode = takenFromNode;
         this.records = records;
-        this.steps = steps;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
         NodeToRestore taken = takenFromNode.of(context);
-        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
+        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
         }
@@ -54,13 +55,21 @@ final class MovePrimariesBack implements Step {
             return round.unanswered(silent);
         }
         for (String mountPoint : taken.record().primaries()) {
+            if (openness.orElseThrow()
+                    .mountAt(mountPoint)
+                    .filter(mount -> mount.primary().isEmpty())
+                    .isPresent()) {
+                return round.disturbed(
+                        StepFailureReason.UNREADABLE_ANSWER,
+                        "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint));
+            }
             if (!primary(openness.orElseThrow(), mountPoint).equals(taken.host())) {
                 return round.afterRequest(
                         new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
                         "The node could not become CFS primary of " + mountPoint,
                         "The node is not the CFS primary of %s.".formatted(mountPoint));
             }
-            round.isBack(ChangeKind.PRIMARY, mountPoint);
+            round.closeChange(ChangeKind.PRIMARY, mountPoint);
         }
         return closeRecord(round, taken);
     }

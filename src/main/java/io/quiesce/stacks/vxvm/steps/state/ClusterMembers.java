@@ -7,8 +7,11 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
+import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
+import io.quiesce.stacks.vxvm.volumes.Openness;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +28,45 @@ public record ClusterMembers(StepContext context) {
     }
 
     public Reading<Member> probe(Target node) {
-        return Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+        Reading<Member> look = Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+        return withDiskGroupsResolved(node.cluster(), Map.of(node.node(), look)).getOrDefault(node.node(), look);
+    }
+
+    /** Reads which shared volumes are open on the node. */
+    public Reading<Openness> openness(Target node) {
+        return Reading.readable(() -> new OpenVolumes(context.runner()).read(node, name -> isPrivate(node, name)));
+    }
+
+    private boolean isPrivate(Target node, String diskGroup) {
+        return probe(node).asOptional().stream()
+                .flatMap(member -> member.groups().stream())
+                .anyMatch(group -> group.name().equals(diskGroup) && !group.shared());
     }
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
     public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes) {
-        return probeEach(cluster, nodes, new MemberProbe(context.runner())::read);
+        return withDiskGroupsResolved(cluster, probeEach(cluster, nodes, new MemberProbe(context.runner())::read));
+    }
+
+    /** See {@link MemberProbe#readStorage}. */
+    public Map<String, Reading<Member>> probeStorage(String cluster, Collection<String> nodes) {
+        return withDiskGroupsResolved(
+                cluster, probeEach(cluster, nodes, new MemberProbe(context.runner())::readStorage));
+    }
+
+    /** Probes the rest of the cluster too if a node has a disabled disk group, to learn whether that is shared. */
+    private Map<String, Reading<Member>> withDiskGroupsResolved(String cluster, Map<String, Reading<Member>> looks) {
+        Map<String, Member> all = Member.answeredAmong(looks);
+        if (all.values().stream().noneMatch(Member::hasGroupInDoubt)) {
+            return looks;
+        }
+        List<String> rest =
+                new ArrayList<>(context.findCluster().map(Cluster::nodeNames).orElse(List.of()));
+        rest.removeAll(looks.keySet());
+        all.putAll(Member.answeredAmong(probeEach(cluster, rest, new MemberProbe(context.runner())::readStorage)));
+        Map<String, Reading<Member>> resolved = new TreeMap<>(looks);
+        resolved.replaceAll((node, look) -> look.map(member -> member.comparedWith(all.values())));
+        return resolved;
     }
 
     public Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes) {

@@ -40,7 +40,7 @@ public final class NodeChanges {
     }
 
     /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
-    public void take(StepContext context, UnaryOperator<LeaveRecord> change) {
+    public void recordAndOpen(StepContext context, UnaryOperator<LeaveRecord> change) {
         String node = context.lease().setting("node");
         LeaveRecord before = records.of(context.runId());
         List<OpenChange> fresh = new ArrayList<>(of(change.apply(before).withNode(node)));
@@ -50,7 +50,7 @@ public final class NodeChanges {
                 context.runId(), record -> change.apply(record).withNode(node).asListed());
     }
 
-    public void takeMirrors(StepContext context, String node) {
+    public void openMirrors(StepContext context, String node) {
         open.open(context, MIRRORS.on(node, "", "the mirrors on its disks are detached or out of date"));
     }
 

@@ -7,6 +7,7 @@ import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
@@ -20,7 +21,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
-import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.steps.applications.ApplicationChange;
@@ -28,6 +28,7 @@ import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +38,16 @@ import org.jspecify.annotations.Nullable;
  * each failure. Unparseable output yields "not read" instead of an exception.
  */
 public record NodeRound(
-        LeaveSteps steps, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
+        NodeRounds rounds, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
 
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
-        return new NodeRound(steps, step, context, node, meaning);
+        return new NodeRound(rounds, step, context, node, meaning);
     }
 
     /** Returns a copy for another node of the same cluster. */
     public NodeRound on(String otherNode) {
-        return new NodeRound(steps, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
+        return new NodeRound(rounds, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
     }
 
     public String runId() {
@@ -59,7 +60,7 @@ public record NodeRound(
 
     /** Like {@link #runner}, for requests: a retry waits for a copy that still runs, and starts no second one. */
     public CommandRunner requests() {
-        return steps.changes().runner(context);
+        return rounds.changes().runner(context);
     }
 
     public void note(String text) {
@@ -84,22 +85,22 @@ public record NodeRound(
     }
 
     public Reading<Openness> readOpenness() {
-        return Reading.readable(() -> new OpenVolumes(runner()).read(node));
+        return members().openness(node);
     }
 
     /** Records and opens a change of the run's node, before it is sent. */
-    public void take(UnaryOperator<LeaveRecord> change) {
-        steps.nodeChanges().take(context, change);
+    public void recordAndOpenChange(UnaryOperator<LeaveRecord> change) {
+        rounds.nodeChanges().recordAndOpen(context, change);
     }
 
     /** Closes an open change of the node that this round has seen undone. */
-    public void isBack(ChangeKind kind, String name) {
-        steps.nodeChanges().close(context, node.node(), kind, name);
+    public void closeChange(ChangeKind kind, String name) {
+        rounds.nodeChanges().close(context, node.node(), kind, name);
     }
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
     public Optional<Outcome> unlessItMayStop() {
-        return steps.mayStop()
+        return rounds.mayStop()
                 .ask(context, step, List.of(node))
                 .map(no -> no instanceof Outcome.Failed failed
                         ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
@@ -112,7 +113,7 @@ public record NodeRound(
      * @param beforeSending runs only if the command is needed
      */
     public Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
-        ApplicationChange change = steps.change(verb, application, context);
+        ApplicationChange change = rounds.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
             Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? unlessItMayStop() : Optional.empty();
@@ -124,9 +125,9 @@ public record NodeRound(
         }
         return switch (progress.state()) {
             case DONE -> Optional.empty();
-            case DUE, PENDING -> Optional.of(steps.again(context));
-            case UNANSWERED -> Optional.of(disturbed(progress.reason(), LeaveSteps.sentence(progress.problem())));
-            case FAILED -> Optional.of(failed(progress.reason(), LeaveSteps.sentence(progress.problem())));
+            case DUE, PENDING -> Optional.of(rounds.again(context));
+            case UNANSWERED -> Optional.of(disturbed(progress.reason(), NodeRounds.sentence(progress.problem())));
+            case FAILED -> Optional.of(failed(progress.reason(), NodeRounds.sentence(progress.problem())));
         };
     }
 
@@ -143,7 +144,7 @@ public record NodeRound(
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */
     public Reading<ActReceipt> send(Command change) {
-        return ActReceipt.from(steps.changes().send(context, node, change));
+        return ActReceipt.from(rounds.changes().send(context, node, change));
     }
 
     /**
@@ -152,7 +153,7 @@ public record NodeRound(
      * @param label names the change at the beginning of a sentence
      */
     public Optional<Outcome> awaitEnd(Command change, String label) {
-        return steps.changes()
+        return rounds.changes()
                 .latest(context, node, change)
                 .filter(sent -> sent.mayStillRun() || sent.isLost())
                 .map(sent -> sent.isLost()
@@ -162,25 +163,25 @@ public record NodeRound(
 
     /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
     public Outcome afterRequest(Reading<ActReceipt> answer, String ifRefused, String ifOverdue) {
-        Optional<String> refusal = LeaveSteps.refusal(answer);
+        Optional<String> refusal = NodeRounds.refusal(answer);
         return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
     }
 
     /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
     public Outcome againOrFailed(String ifOverdue) {
-        Optional<Duration> waited = steps.overdueWait(context);
+        Optional<Duration> waited = rounds.overdueWait(context);
         return waited.isEmpty()
-                ? steps.again(context)
+                ? rounds.again(context)
                 : failed(TIMED_OUT, "%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
     public Outcome againWithin(Duration limit, FailureReason reason, String ifOverdue) {
-        return context.waited().compareTo(limit) < 0 ? steps.again(context) : failed(reason, ifOverdue);
+        return context.waited().compareTo(limit) < 0 ? rounds.again(context) : failed(reason, ifOverdue);
     }
 
     public Outcome refused(String text, String refusal) {
-        return failed(REQUEST_REFUSED, text + ": " + LeaveSteps.sentence(refusal));
+        return failed(REQUEST_REFUSED, text + ": " + NodeRounds.sentence(refusal));
     }
 
     /** Fails the step, so that the operator decides how to go on. */
@@ -189,7 +190,21 @@ public record NodeRound(
     }
 
     public Outcome unanswered(NotRead<?> reading) {
-        return disturbed(NO_ANSWER, LeaveSteps.sentence(reading.why()));
+        return disturbed(NO_ANSWER, NodeRounds.sentence(reading.why()));
+    }
+
+    /** Ends a wait whose probe ran but cannot be read. Time does not cure that, so a person is asked after a few tries. */
+    public Optional<Outcome> ifUnreadable(Reading<?> reading) {
+        return reading instanceof NotRead<?> failed && failed.result() instanceof Exited
+                ? Optional.of(unanswered(failed))
+                : Optional.empty();
+    }
+
+    /** Like {@link #ifUnreadable}, for the results of several nodes by name. */
+    public Optional<Outcome> ifAnyUnreadable(Map<String, Reading<Member>> looks) {
+        return looks.entrySet().stream()
+                .flatMap(look -> on(look.getKey()).ifUnreadable(look.getValue()).stream())
+                .findFirst();
     }
 
     /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
@@ -198,7 +213,7 @@ public record NodeRound(
     }
 
     public AgreedUse agreedUse() {
-        return steps.agreedUse(runId());
+        return rounds.agreedUse(runId());
     }
 
     private Failure failure(FailureReason reason, String text) {

@@ -12,7 +12,6 @@ import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
-import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.Layout;
 import java.util.List;
@@ -84,13 +83,11 @@ public final class UndoneChanges {
                 .isEmpty())) {
             return;
         }
-        Reading.readable(() -> new OpenVolumes(context.runner()).read(node))
-                .asOptional()
-                .ifPresent(seen -> {
-                    close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
-                    close(context, node, PRIMARY, point -> seen.mountAt(point)
-                            .filter(mount -> mount.primary().equals(host))
-                            .isPresent());
-                });
+        new ClusterMembers(context).openness(node).asOptional().ifPresent(seen -> {
+            close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
+            close(context, node, PRIMARY, point -> seen.mountAt(point)
+                    .filter(mount -> mount.primary().equals(host))
+                    .isPresent());
+        });
     }
 }

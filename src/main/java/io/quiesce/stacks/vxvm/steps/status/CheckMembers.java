@@ -54,7 +54,8 @@ public final class CheckMembers implements Step {
     @Override
     public Outcome run(StepContext context) {
         String cluster = context.cluster().name();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeEach(cluster, absent.answering(context));
+        Map<String, Reading<Member>> looks =
+                new ClusterMembers(context).probeStorage(cluster, absent.answering(context));
         boolean isAnySilent = absent.isAnySilent(context);
         undone.close(context, looks);
         Set<String> notPutBack = notPutBack(cluster, looks.keySet());

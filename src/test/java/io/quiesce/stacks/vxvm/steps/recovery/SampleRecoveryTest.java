@@ -17,7 +17,7 @@ import io.quiesce.run.step.StepServices;
 import io.quiesce.stacks.vxvm.steps.leave.LeaveFailureRule;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.LeaveSteps;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ class SampleRecoveryTest {
 
     private final ControllersInMemory database = new ControllersInMemory();
     private final LeaveRecords records = new LeaveRecords(RunMemosInMemory.at(Clock.systemUTC()), database.leases());
-    private final LeaveSteps steps = new LeaveSteps(null, null, null, null, null, null, null);
+    private final NodeRounds rounds = new NodeRounds(null, null, null, null, null, null, null);
 
     /** The application has restarted with another inventory while the run was watching a recovery. */
     @Test
@@ -39,7 +39,7 @@ class SampleRecoveryTest {
         database.hold("vx");
         records.change(RUN, record -> record.withNode("vx3").withLeave(LeaveProgress.OUT));
         StepServices services = ServicesForSteps.of(database.leases(), new Inventory(List.of()), null, null);
-        SampleRecovery step = new SampleRecovery(steps, null, null);
+        SampleRecovery step = new SampleRecovery(rounds, null, null);
 
         Outcome outcome = step.run(
                 new StepContext(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null, services));

@@ -126,7 +126,7 @@ class LeaveWordingTest {
                                 10,
                                 "vx-1",
                                 "leave the cluster: VCS takes the group cvm offline; from here on there is no way back"),
-                        tuple(11, "vx-2, vx-3", "check here, and on the node, that it has left"));
+                        tuple(11, "vx-2, vx-3", "confirm that vx-1 has left the cluster"));
     }
 
     @Test
@@ -137,7 +137,7 @@ class LeaveWordingTest {
                         "wait until nobody uses a shared volume",
                         "check that every volume of every shared disk group is closed",
                         "leave the cluster; from here on there is no way back",
-                        "check here, and on the node, that it has left");
+                        "confirm that vb-2 has left the cluster");
     }
 
     @Test

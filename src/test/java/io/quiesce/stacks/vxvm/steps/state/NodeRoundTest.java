@@ -31,10 +31,10 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        LeaveSteps steps =
-                new LeaveSteps(null, settings, null, tries.transcript(), tries.changes(later), new SpareNodes(), null);
+        NodeRounds rounds =
+                new NodeRounds(null, settings, null, tries.transcript(), tries.changes(later), new SpareNodes(), null);
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
-        return new NodeRound(steps, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
+        return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
 
     private Optional<Outcome> halt(Set<String> on, int minutesLater) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class LeaveStepsTest {
+class NodeRoundsTest {
 
     private static Reading<ActReceipt> answered(boolean accepted, String said) {
         return new Reading.Read<>(new ActReceipt(accepted, said));
@@ -30,17 +30,17 @@ class LeaveStepsTest {
 
     @Test
     void anAcceptedRequestWithAWarningIsNoRefusal() {
-        assertThat(LeaveSteps.refusal(answered(true, "VCS WARNING something"))).isEmpty();
+        assertThat(NodeRounds.refusal(answered(true, "VCS WARNING something"))).isEmpty();
     }
 
     @Test
     void aRefusalQuotesTheLastLineOfTheProgram() {
-        assertThat(LeaveSteps.refusal(answered(false, "Device busy"))).contains("Device busy");
+        assertThat(NodeRounds.refusal(answered(false, "Device busy"))).contains("Device busy");
     }
 
     @Test
     void aProgramThatRefusesWithoutAWordIsQuotedSo() {
-        assertThat(LeaveSteps.refusal(answered(false, ""))).contains("the program refused and said nothing");
+        assertThat(NodeRounds.refusal(answered(false, ""))).contains("the program refused and said nothing");
     }
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class LeaveStepsTest {
             value = Reason.class,
             names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN"})
     void aTemporaryFailureToSendIsNoRefusal(Reason reason) {
-        assertThat(LeaveSteps.refusal(unanswered(new NotStarted(reason, "no route"))))
+        assertThat(NodeRounds.refusal(unanswered(new NotStarted(reason, "no route"))))
                 .isEmpty();
     }
 
@@ -58,7 +58,7 @@ class LeaveStepsTest {
             mode = Mode.EXCLUDE,
             names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN", "NOT_HERE"})
     void aPermanentFailureToSendIsARefusal(Reason reason) {
-        assertThat(LeaveSteps.refusal(unanswered(new NotStarted(reason, "the host key has changed"))))
+        assertThat(NodeRounds.refusal(unanswered(new NotStarted(reason, "the host key has changed"))))
                 .contains("nothing was sent: the host key has changed");
     }
 
@@ -71,13 +71,13 @@ class LeaveStepsTest {
     @ParameterizedTest
     @MethodSource("ofUnknownEffect")
     void aSentButUnansweredRequestIsNoRefusal(CommandResult result) {
-        assertThat(LeaveSteps.refusal(unanswered(result))).isEmpty();
+        assertThat(NodeRounds.refusal(unanswered(result))).isEmpty();
     }
 
     @Test
     void addsAFullStopOnlyIfItIsMissing() {
-        assertThat(LeaveSteps.sentence("Device busy")).isEqualTo("Device busy.");
-        assertThat(LeaveSteps.sentence("The leave waits: dg/vol is open."))
+        assertThat(NodeRounds.sentence("Device busy")).isEqualTo("Device busy.");
+        assertThat(NodeRounds.sentence("The leave waits: dg/vol is open."))
                 .isEqualTo("The leave waits: dg/vol is open.");
     }
 }

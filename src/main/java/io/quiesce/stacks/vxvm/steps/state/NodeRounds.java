@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** The polling, timeouts and failure reports that the VxVM steps share. */
+/** Creates the {@link NodeRound} of each VxVM step, and holds the polling and timeouts that they share. */
 @Component
-public final class LeaveSteps {
+public final class NodeRounds {
 
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
@@ -39,7 +39,7 @@ public final class LeaveSteps {
     private final MayStop mayStop;
     private final NodeChanges nodeChanges;
 
-    public LeaveSteps(
+    public NodeRounds(
             Decisions decisions,
             VxvmSettings settings,
             Drains drains,
