@@ -12,7 +12,7 @@ import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.restart.FirstStage;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.stacks.openvstorage.steps.state.Waits;
+import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Duration;
 import java.util.List;

@@ -14,11 +14,11 @@ import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.UnmetPrecondit
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.stacks.openvstorage.steps.state.Waits;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.GoOffRequest;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Duration;

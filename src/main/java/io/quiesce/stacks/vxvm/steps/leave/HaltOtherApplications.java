@@ -56,6 +56,6 @@ final class HaltOtherApplications implements Step {
                 }
             }
         }
-        return Outcome.done();
+        return round.done();
     }
 }

@@ -48,7 +48,7 @@ final class HaltServiceGroups implements Step {
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
         if (moves.isEmpty()) {
-            return Outcome.done();
+            return round.done();
         }
         Reading<Vcs> look = round.readServiceGroups();
         if (look instanceof Reading.NotRead<Vcs> silent) {
@@ -60,7 +60,7 @@ final class HaltServiceGroups implements Step {
                 return halt(round, plan.host(), move, vcs);
             }
         }
-        return Outcome.done();
+        return round.done();
     }
 
     private Outcome halt(NodeRound round, String host, GroupMove move, Vcs vcs) {

@@ -71,6 +71,6 @@ final class HandOverMaster implements Step {
                     "The master role was not handed to " + plan.newMaster(),
                     "The node is still the master.");
         }
-        return Outcome.done();
+        return round.done();
     }
 }

@@ -99,6 +99,7 @@ final class LeaveCluster implements Step {
         if (!obstacles.isEmpty()) {
             return round.haltAgain(record).orElseGet(() -> heldUp(round, plan, obstacles));
         }
+        round.endWait();
         passPointOfNoReturn(round, plan);
         Reading<ActReceipt> answer = sendRequest(round, plan);
         if (answer instanceof NotRead<ActReceipt> lost && wasNeverSent(lost)) {
@@ -145,9 +146,13 @@ final class LeaveCluster implements Step {
     }
 
     private boolean wasAskedByEarlierAttempt(NodeRound round) {
-return transcript.pointOfNoReturn(round.runId()).filter(point -> point.since().isBefore(round.context().since())).isPresent(); }
+        return transcript
+                .pointOfNoReturn(round.runId())
+                .filter(point -> point.since().isBefore(round.context().since()))
+                .isPresent();
+    }
 
-/** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
+    /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
         rounds.recordWait(round.context(), plan, obstacles);
         return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));

@@ -112,7 +112,7 @@ final class UnmountFileSystems implements Step {
         }
         return next instanceof Unmounting.Unmount unmount
                 ? round.unlessItMayStop().orElseGet(() -> unmount(round, unmount.mount()))
-                : Outcome.done();
+                : round.done();
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {

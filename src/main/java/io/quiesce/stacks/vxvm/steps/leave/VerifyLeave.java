@@ -100,8 +100,8 @@ final class VerifyLeave implements Step {
         }
         return round.ifUnreadable(member)
                 .or(() -> round.ifAnyUnreadable(survivors).filter(any -> verdict instanceof LeaveVerdict.LeaveUnproven))
-                .orElseGet(() ->
-                        round.againOrFailed(NodeRounds.sentence(doubt(verdict).orElseThrow())));
+                .orElseGet(() -> round.againUntilOverdue(
+                        NodeRounds.sentence(doubt(verdict).orElseThrow())));
     }
 
     private static boolean hasStayedUp(NodeRound round) {

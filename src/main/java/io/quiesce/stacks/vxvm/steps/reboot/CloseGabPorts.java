@@ -71,7 +71,7 @@ final class CloseGabPorts implements Step {
         String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", BeforeReboot.openPorts(node)));
         if (next instanceof GabClosing.Closed) {
             round.note(node.node() + ": GAB ports f, h, u, v and w are closed");
-            return Outcome.done();
+            return round.done();
         }
         if (next instanceof GabClosing.StopVcs) {
             return round.unlessItMayStop()

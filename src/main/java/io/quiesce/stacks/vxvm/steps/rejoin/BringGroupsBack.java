@@ -69,7 +69,7 @@ final class BringGroupsBack implements Step {
             }
             round.closeChange(ChangeKind.APPLICATION, name);
         }
-        return Outcome.done();
+        return round.done();
     }
 
     private static Optional<Application> application(StepContext context, String name) {

@@ -157,7 +157,7 @@ final class JoinCluster implements Step {
             return waitWithoutLimit(round, verdict.why(), List.of());
         }
         recordWait(round, verdict.why(), List.of());
-        return round.againOrFailed(NodeRounds.sentence(verdict.why()));
+        return round.againUntilOverdue(NodeRounds.sentence(verdict.why()));
     }
 
     private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {

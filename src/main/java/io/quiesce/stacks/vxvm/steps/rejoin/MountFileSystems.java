@@ -54,7 +54,7 @@ final class MountFileSystems implements Step {
 
     private Outcome mountNext(NodeRound round, List<ClusterMount> mounts) {
         if (mounts.isEmpty()) {
-            return Outcome.done();
+            return round.done();
         }
         return mounts.stream()
                 .map(mount -> round.awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()))
@@ -76,6 +76,6 @@ final class MountFileSystems implements Step {
             }
             round.closeChange(ChangeKind.MOUNT, mount.point());
         }
-        return Outcome.done();
+        return round.done();
     }
 }

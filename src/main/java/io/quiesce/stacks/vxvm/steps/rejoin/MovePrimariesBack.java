@@ -83,7 +83,7 @@ final class MovePrimariesBack implements Step {
                         ? "Nothing was put back on %s: nothing is on record as taken from it%s"
                                 .formatted(node, offlineGroupsClause(round, taken))
                         : "%s has back what was taken from it: %s".formatted(node, String.join(", ", things)));
-        return Outcome.done();
+        return round.done();
     }
 
     /** Names the groups that could run on the node but are offline, since no record lists them after a crash. */

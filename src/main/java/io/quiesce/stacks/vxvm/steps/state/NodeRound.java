@@ -40,6 +40,11 @@ import org.jspecify.annotations.Nullable;
 public record NodeRound(
         NodeRounds rounds, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
 
+    private static final String CHANGES = "changes";
+
+    /** Most changes take effect sooner, and would only clutter the run's page. */
+    private static final Duration SHOW_WAIT_AFTER = Duration.ofSeconds(5);
+
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
         return new NodeRound(rounds, step, context, node, meaning);
@@ -100,11 +105,16 @@ public record NodeRound(
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
     public Optional<Outcome> unlessItMayStop() {
-        return rounds.mayStop()
-                .ask(context, step, List.of(node))
-                .map(no -> no instanceof Outcome.Failed failed
-                        ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
-                        : no);
+        Optional<Outcome> answer = rounds.mayStop().ask(context, step, List.of(node));
+        boolean isWaiting = answer.filter(Outcome.Again.class::isInstance).isPresent();
+        rounds.waits()
+                .show(
+                        context,
+                        "checks",
+                        isWaiting ? List.of("The cluster cannot spare " + node.node() + " yet") : List.of());
+        return answer.map(no -> no instanceof Outcome.Failed failed
+                ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
+                : no);
     }
 
     /**
@@ -125,7 +135,11 @@ public record NodeRound(
         }
         return switch (progress.state()) {
             case DONE -> Optional.empty();
-            case DUE, PENDING -> Optional.of(rounds.again(context));
+            case DUE, PENDING -> {
+                showWait(application.name()
+                        + (verb == ApplicationChange.Verb.HALT ? " has not stopped" : " has not started"));
+                yield Optional.of(rounds.again(context));
+            }
             case UNANSWERED -> Optional.of(disturbed(progress.reason(), NodeRounds.sentence(progress.problem())));
             case FAILED -> Optional.of(failed(progress.reason(), NodeRounds.sentence(progress.problem())));
         };
@@ -167,8 +181,29 @@ public record NodeRound(
         return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
     }
 
+    /** Like {@link #againUntilOverdue}, and shows the obstacle on the run's page until {@link #done} or {@link #endWait}. */
+    public Outcome againOrFailed(String obstacle) {
+        showWait(obstacle);
+        return againUntilOverdue(obstacle);
+    }
+
+    private void showWait(String obstacle) {
+        if (context.waited().compareTo(SHOW_WAIT_AFTER) >= 0) {
+            rounds.waits().show(context, CHANGES, List.of(node.node() + ": " + obstacle.replaceFirst("\\.$", "")));
+        }
+    }
+
+    public void endWait() {
+        rounds.waits().show(context, CHANGES, List.of());
+    }
+
+    public Outcome done() {
+        endWait();
+        return Outcome.done();
+    }
+
     /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
-    public Outcome againOrFailed(String ifOverdue) {
+    public Outcome againUntilOverdue(String ifOverdue) {
         Optional<Duration> waited = rounds.overdueWait(context);
         return waited.isEmpty()
                 ? rounds.again(context)

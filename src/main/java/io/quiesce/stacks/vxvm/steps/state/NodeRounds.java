@@ -18,6 +18,7 @@ import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class NodeRounds {
     private final SentChanges changes;
     private final MayStop mayStop;
     private final NodeChanges nodeChanges;
+    private final Waits waits;
 
     public NodeRounds(
             Decisions decisions,
@@ -46,7 +48,8 @@ public final class NodeRounds {
             Transcript transcript,
             SentChanges changes,
             MayStop mayStop,
-            NodeChanges nodeChanges) {
+            NodeChanges nodeChanges,
+            Waits waits) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
@@ -54,6 +57,7 @@ public final class NodeRounds {
         this.changes = changes;
         this.mayStop = mayStop;
         this.nodeChanges = nodeChanges;
+        this.waits = waits;
     }
 
     public NodeRound round(Step step, StepContext context, Target node) {
@@ -62,6 +66,10 @@ public final class NodeRounds {
 
     public NodeChanges nodeChanges() {
         return nodeChanges;
+    }
+
+    Waits waits() {
+        return waits;
     }
 
     MayStop mayStop() {

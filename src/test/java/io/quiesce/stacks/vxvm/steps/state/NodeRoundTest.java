@@ -8,6 +8,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
+import io.quiesce.record.transcript.Sample;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepServices;
@@ -16,7 +17,9 @@ import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -31,8 +34,15 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        NodeRounds rounds =
-                new NodeRounds(null, settings, null, tries.transcript(), tries.changes(later), new SpareNodes(), null);
+        NodeRounds rounds = new NodeRounds(
+                null,
+                settings,
+                null,
+                tries.transcript(),
+                tries.changes(later),
+                new SpareNodes(),
+                null,
+                new Waits(tries.transcript()));
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
@@ -79,5 +89,15 @@ class NodeRoundTest {
         assertThat(round("retry", 0).awaitEnd(UNMOUNT, "It")).isEmpty();
         assertThat(nodes.asked().stream().map(asked -> asked.command().id()).distinct())
                 .hasSize(1);
+    }
+
+    @Test
+    void aWaitShowsItsObstacleUntilTheStepIsDone() {
+        round("first", 1).againOrFailed("/data is still mounted.");
+        round("first", 2).done();
+
+        List<Sample> samples = tries.transcript().samples("run", "changes");
+        assertThat(samples).extracting(Sample::left).containsExactly(1L, 0L);
+        assertThat(samples.get(0).sentence()).isEqualTo("vx1: /data is still mounted");
     }
 }

@@ -1,4 +1,4 @@
-package io.quiesce.stacks.openvstorage.steps.state;
+package io.quiesce.steps.support;
 
 import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.basics.SecretMask;
@@ -24,7 +24,7 @@ public final class Waits {
 
     private final Transcript transcript;
 
-    Waits(Transcript transcript) {
+    public Waits(Transcript transcript) {
         this.transcript = transcript;
     }
 
