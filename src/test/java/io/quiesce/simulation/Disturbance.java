@@ -45,7 +45,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             onWorld("peer-application-crashes", Aim.PEER, World::crash),
             onWorld("application-starts", Aim.STOPPED, World::startWorkloads),
             fault(Fault.FOREIGN_UPGRADE, Aim.NODE),
-            fault(Fault.IGNORES_SHUTDOWN, Aim.RUN),
+            fault(Fault.IGNORES_POWER_OFF, Aim.RUN),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),
             onChange("command-stalls", Aim.CHANGE, Mishap.STALLS),
             onChange("command-fails", Aim.CHANGE, Mishap.FAILS),

@@ -35,6 +35,8 @@ public enum Fault {
     BOOTS_OLD_KERNEL,
     /** Commands do not run as root. */
     NOT_ROOT,
+    /** Like {@link #IGNORES_SHUTDOWN}, but the node does reboot when it is told to. */
+    IGNORES_POWER_OFF,
     /** The init system says that it is shutting down, and the node still answers. */
     STOPPING,
     PATCH_FAILS,

@@ -406,7 +406,7 @@ public class ScriptedCluster implements CommandRunner {
         toldToShutDown.put(node, clock.instant());
         if (has(node, Fault.HANGS_IN_SHUTDOWN)) {
             halfDown.add(node);
-        } else if (!has(node, Fault.IGNORES_SHUTDOWN)) {
+        } else if (!has(node, Fault.IGNORES_SHUTDOWN) && !has(node, Fault.IGNORES_POWER_OFF)) {
             cutPower(node);
         }
         return changed("shutdown", node);
