@@ -87,4 +87,12 @@ public enum ShutdownCode implements FindingCode {
     public boolean isNoteOnBattery() {
         return this == VM_TRANSIENT;
     }
+
+    @Override
+    public boolean isNotChecked() {
+        return switch (this) {
+            case NO_VIRSH, PROBE_UNREADABLE, RABBITMQ_UNREAD, RABBITMQ_NOT_ALLOWED -> true;
+            default -> false;
+        };
+    }
 }

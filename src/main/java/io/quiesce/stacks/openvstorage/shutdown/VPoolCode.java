@@ -52,4 +52,9 @@ public enum VPoolCode implements FindingCode {
     public FindingTemplate template() {
         return template;
     }
+
+    @Override
+    public boolean isNotChecked() {
+        return this == TOO_OLD_TO_LIST_CLIENTS;
+    }
 }

@@ -280,6 +280,24 @@ class SurveyFindingsTest {
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
         says(FindingSeverity.INFORMS, "vp1", VPoolCode.TOO_OLD_TO_LIST_CLIENTS);
+        assertThat(findings()).singleElement().matches(Finding::notChecked);
+    }
+
+    @Test
+    void guestsAndBrokersThatCouldNotBeAskedAreNotChecked() {
+        survey.machines.put(at("e1"), read(new MachineListing(false, List.of(), read(Set.of()))));
+        survey.rabbit.put(at("m1"), unreachable());
+
+        assertThat(findings()).hasSize(2).allMatch(Finding::notChecked);
+    }
+
+    @Test
+    void aTransientGuestHoldsUpNoShutdownOnBattery() {
+        survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.RUNNING, false, false, true));
+
+        assertThat(findings())
+                .contains(needsConsent("e1", ShutdownCode.VM_TRANSIENT, "db"))
+                .noneMatch(Finding::countsOnBattery);
     }
 
     @Test
