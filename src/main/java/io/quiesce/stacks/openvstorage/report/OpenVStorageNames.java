@@ -31,11 +31,12 @@ public final class OpenVStorageNames {
                     PROGRAMS.stream(),
                     Stream.of(
                             """
-            abm activating alarms albaproxy asked asleep autostart begin blocked celery clock consumer crashed dead destroyed
-            disable disc done dtl enable end etcd exited failed false follows halted id idle in inactive ip is lines listing
-            loaded look masked mnt mountpoint no not nsm null of off ok ovsdb partitions paused persistent poll queues ram
-            refused remove running scheduled shut shutdown stable steady stopped synced systemd tasks true type unknown up upstart
-            uptime uuid versions vm voldrv volumerouter vpool waiting webapp yes
+            abm activating addresses alarms albaproxy asked asleep autostart begin blocked celery clock consumer crashed
+            dead destroyed disable disc done dtl enable end etcd exited failed false follows halted id idle in inactive
+            ip is lines listing loaded look masked mds mnt mountpoint no not nsm null of off ok or ovsdb owner
+            partitions paused persistent poll present queues ram refused remove running scheduled shut shutdown size
+            stable steady stopped such synced systemd tasks true type unknown up upstart uptime uuid versions vm voldrv
+            volumerouter vpool vswitchd waiting webapp yes
             """
                                     .strip()
                                     .split("\\s+")))
@@ -45,9 +46,9 @@ public final class OpenVStorageNames {
     private static final String MACHINE_ID = "(?-i:(?=[A-Za-z]*\\d)(?=[a-z0-9]*[A-Z]))[A-Za-z0-9]{16}(?![A-Za-z0-9])";
 
     private static final Pattern ID =
-            Pattern.compile("(?:@id 0\\n\\||\\bovs_|\\|\\[)((?=[a-z0-9]*[A-Z])[A-Za-z0-9]{16})\\b");
+            Pattern.compile("(?m)(?:^(?=.{16}$)|@id 0\\n\\||\\bovs_|\\|\\[)((?=[a-z0-9]*[A-Z])[A-Za-z0-9]{16})\\b");
     private static final Pattern BROKER = Pattern.compile("\\b(?:rabbit|celery)@([\\w-]{1,63})");
-    private static final Pattern GUEST = Pattern.compile("@domain \\d+\\n\\|(.{1,255})");
+    private static final Pattern GUEST = Pattern.compile("(?:@domain \\d+\\n\\||\"machine\": ?\")([^\"\\n]{1,255})");
     private static final Pattern VPOOL = Pattern.compile("ovs-(?:volumedriver|dtl)_([\\w-]{1,63})");
     private static final String CLUSTER = "cluster";
 

@@ -15,11 +15,14 @@ public final class VxvmNamesForMask implements StackNames {
 
     private static final Set<String> WORDS = Set.of(
             """
-            aborted attribute blocks cds cfs cfsmount clean closed cm cvm cvmcluster cvmvoldg dep detached dg disabled dm dsk
-            enabled exited faulted fencing firm flags frozen gab gen hard id in inactive initiated is jeopardy joined
-            joining leaving llt look membership memberships mounts needsync nid nodeid not of offline out parallel parent partial
-            pl programs rdsk reason reconfig recovered resource rfsm running rw sd since soft starting stopping type unknown
-            value vcs veritas visible vol vx vxconfigd vxfen vxfs vxvm
+            aborted at attribute blocks cds cfs cfsmount child clean closed cm co cvm cvmcluster cvmvoldg dc dep
+            detached dg disabled dm dsk enabled exited faulted fencing filename firm flags frozen gab gen hard id in
+            inactive information initiated is jeopardy joined joiners joining leavers leaving llt logging logonly look
+            masterid membership memberships monitorprocesses mounts needsync nid nodeid normal not of offline out
+            parallel parent partial partition pct pl priority programs progress protocol ptid rdsk reason reconfig
+            recovered region relationship resource rfsm rl running rv rw sc sd seqnum since size soft sp st starting
+            stopping sv systemlist taskid tfrozen type unknown used value vcs veritas visible vol vt vx vxconfigd vxfen
+            vxfs vxvm
             """
                     .strip()
                     .split("\\s+"));

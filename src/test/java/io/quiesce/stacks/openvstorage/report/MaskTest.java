@@ -9,6 +9,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
 import io.quiesce.record.mask.Mask;
+import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.record.mask.PersonToMask;
 import io.quiesce.stacks.openvstorage.RecordedOutputs;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
@@ -153,6 +154,18 @@ class MaskTest {
                                 PersonToMask.of("olga"))));
 
         assertThat(knowing.apply(text)).isEqualTo(masked);
+    }
+
+    @Test
+    void aBundleLearnsNamesFromOutputs() {
+        String output = ID + "\novs-dtl_gold rabbit@ctl09 {\"machine\":\"web01\",\"owner\":\"gold" + ID + "\"}";
+        MaskedNames names = new MaskedNames(MaskedNames.Audience.PARSERS, OpenVStorageNames.WORDS);
+
+        OpenVStorageNames.addFromOutput(output, names);
+
+        assertThat(new Mask(names).redact(output))
+                .isEqualTo("Machine000000001\novs-dtl_vpool-1 rabbit@anonhost1"
+                        + " {\"machine\":\"vm-1\",\"owner\":\"vpool-1Machine000000001\"}");
     }
 
     @Test
