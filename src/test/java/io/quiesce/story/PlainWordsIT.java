@@ -49,6 +49,23 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
     }
 
     @Test
+    void thePlanAndTheRecordNameTheSameCommand() {
+        StoryRun shutdown = start("ceph-shutdown");
+        String steps = shutdown.asks("Task_ApprovePlan")
+                .shows("planView")
+                .path("steps")
+                .toString();
+
+        shutdown.approve().endsAt("End_ClusterIsOff");
+
+        assertThat(steps).contains("shutdown -h now");
+        assertThat(shutdown.page("record.json").findValuesAsText("line"))
+                .filteredOn(line -> line.contains("shutdown -h"))
+                .isNotEmpty()
+                .allMatch(line -> line.startsWith("# runs: shutdown -h now\n"));
+    }
+
+    @Test
     void aClusterThatHasLostItsPowerIsAnOutage() {
         hosts.nodes().forEach(hosts::cutPower);
 

@@ -54,7 +54,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
     void aHostIsPatchedAndRebootedBetweenTheStopAndTheStartOfItsApplication() {
         StoryRun run = reboot("patch", "onlyIfNeeded");
         assertThat(run.asks("Task_ApprovePlan").shows("planView").path("steps").toString())
-                .contains("check-host", "patch: install-updates", "reboot if this exits 0: needs-reboot");
+                .contains("check-host", "patch: install-updates", "shutdown -r now if this exits 0: needs-reboot");
 
         run.approve().endsAt("End_HostIsBack");
 

@@ -126,6 +126,15 @@ public record Command(
         return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets, purpose);
     }
 
+    /**
+     * For a script that wraps a command in guards and probes: names that command in a first comment line. A list that shows
+     * only a script's first line then agrees with the plan.
+     */
+    public Command wrapping(String command) {
+        String headed = "# runs: " + command.replaceAll("\\R", " ") + "\n" + line;
+        return new Command(id, headed, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+    }
+
     /** The same command under another id. */
     public Command withId(String otherId) {
         return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);

@@ -22,6 +22,8 @@ public final class PowerOff {
     /** Shell lines that print nothing if the login may shut the machine down. They change nothing. */
     public static final String PRIVILEGE_CHECK = Boot.privilegeCheck("CanPowerOff");
 
+    public static final String LINE = "shutdown -h now";
+
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int WRONG_NODE = 77;
 
@@ -54,6 +56,7 @@ public final class PowerOff {
      */
     public Reading<PowerOffAnswer> request(Target target, String expectedMachineId) {
         Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE)
+                .wrapping(LINE)
                 .describedAs("Shut down the host");
         CommandResult result = runner.run(target, command);
         if (result instanceof Exited exited && !exited.ok()) {

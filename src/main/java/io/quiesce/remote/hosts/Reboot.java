@@ -12,6 +12,8 @@ import java.time.Duration;
 @Sends(value = "systemctl reboot", source = "systemd 252, systemctl(1)", seen = "252")
 public final class Reboot {
 
+    public static final String LINE = "shutdown -r now";
+
     /** A node that goes down may leave the connection hanging, so the answer is not awaited for long. */
     private static final Duration REQUEST_POLL = Duration.ofSeconds(1);
 
@@ -41,7 +43,7 @@ public final class Reboot {
                                 CommandLine.quote(bootId),
                                 OTHER_BOOT,
                                 BlockerProbe.GUARD);
-        return Command.act("reboot", script, REQUEST_POLL).describedAs("Reboot the host");
+        return Command.act("reboot", script, REQUEST_POLL).wrapping(LINE).describedAs("Reboot the host");
     }
 
     /** Whether the node has refused the request. One that finds another boot came too late, as the next probe shows. */

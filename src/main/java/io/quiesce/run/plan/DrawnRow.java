@@ -3,6 +3,8 @@ package io.quiesce.run.plan;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.remote.hosts.PowerOff;
+import io.quiesce.remote.hosts.Reboot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -204,6 +206,13 @@ public record DrawnRow(
 
     /** Returns {@link #what} in the words of today. Fingerprints of earlier releases cover the stored words. */
     public String shownLine() {
+        String bean = permit == null ? "" : permit.step().bean();
+        if (bean.equals(SharedSteps.SHUT_DOWN_HOSTS)) {
+            return PowerOff.LINE;
+        }
+        if (bean.equals(SharedSteps.REBOOT_HOSTS)) {
+            return what.replaceFirst("^reboot", Reboot.LINE);
+        }
         if (what.startsWith(START_APPLICATIONS)) {
             return "only what Quiesce has stopped"
                     + what.substring(START_APPLICATIONS.length()).replaceFirst("^, of", "");

@@ -21,6 +21,14 @@ final class CommandTest {
     }
 
     @Test
+    void theNameOfAWrappedCommandStaysOneComment() {
+        assertThat(Command.act("a", "true", SECOND)
+                        .wrapping("virsh start 'a\nb'")
+                        .line())
+                .isEqualTo("# runs: virsh start 'a b'\ntrue");
+    }
+
+    @Test
     void refusesAnEmptyLine() {
         assertThatIllegalArgumentException().isThrownBy(() -> Command.read("a", " ", SECOND));
     }

@@ -101,7 +101,7 @@ class FirstHourIT {
             String password = Files.readString(log).replaceFirst("(?s).*\n +password +(\\S+).*", "$1");
 
             assertThat(type(commands.get(4), password + "\n"))
-                    .contains("On web-1, web-2", "Shut down hosts: shut down", "Plan hash");
+                    .contains("On web-1, web-2", "Shut down hosts: shutdown -h now", "Plan hash");
         } finally {
             server.destroyForcibly().waitFor();
         }

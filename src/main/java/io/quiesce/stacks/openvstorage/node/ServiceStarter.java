@@ -68,6 +68,9 @@ public final class ServiceStarter {
         CommandResult result = runner.run(
                 repair.target(),
                 Command.act(id, script(repair), deadline)
+                        .wrapping(CommandLine.of(
+                                        "service", repair.service(), repair.verb() == Verb.START ? "start" : "restart")
+                                + ", or systemctl")
                         .describedAs((repair.verb() == Verb.START ? "Start" : "Restart") + " the service "
                                 + repair.service()));
         if (result instanceof NotStarted) {

@@ -132,12 +132,12 @@ public final class VirtualMachines {
 
     /** Asks a machine to shut down, unless it is off; an act. */
     public Reading<MachineStopReply> askToStop(Target target, String name) {
-        return stop(target, Label.of("vm-shutdown", name), name, ASK, "Shut down the virtual machine " + name);
+        return stop(target, "shutdown", name, ASK, "Shut down the virtual machine " + name);
     }
 
     /** Cuts a machine's power, unless it is off; an act, and a person's decision. */
     public Reading<MachineStopReply> destroy(Target target, String name) {
-        return stop(target, Label.of("vm-destroy", name), name, DESTROY, "Power off the virtual machine " + name);
+        return stop(target, "destroy", name, DESTROY, "Power off the virtual machine " + name);
     }
 
     /**
@@ -149,6 +149,7 @@ public final class VirtualMachines {
         CommandResult result = runner.run(
                 target,
                 Command.act(id, script(name, MachineStartScript.SCRIPT), MachineStartScript.DEADLINE)
+                        .wrapping(CommandLine.of("virsh", "start", name))
                         .describedAs("Start the virtual machine " + name));
         Reading<MachineStart> reading = Reading.of(result, MachineStartScript::read);
         boolean runs =
@@ -179,10 +180,13 @@ public final class VirtualMachines {
         });
     }
 
-    private Reading<MachineStopReply> stop(Target target, String id, String name, String verb, String purpose) {
+    private Reading<MachineStopReply> stop(Target target, String verb, String name, String lines, String purpose) {
+        String id = Label.of("vm-" + verb, name);
         CommandResult result = runner.run(
                 target,
-                Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE).describedAs(purpose));
+                Command.act(id, script(name, UNLESS_OFF + lines), ACT_DEADLINE)
+                        .wrapping(CommandLine.of("virsh", verb, name))
+                        .describedAs(purpose));
         Reading<MachineStopReply> reading = Reading.readable(() -> Reading.of(result, VirtualMachines::answer));
         if (result instanceof Exited && reading instanceof NotRead) {
             // libvirt did not answer: the next attempt shall ask it again

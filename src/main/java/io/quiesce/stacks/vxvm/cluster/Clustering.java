@@ -128,6 +128,7 @@ public final class Clustering {
                         runner,
                         on,
                         Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE)
+                                .wrapping(CommandLine.of("hagrp", "-online", group, "-sys", system))
                                 .describedAs("Join the cluster"));
             }
             case NONE -> act(on, JOIN, START_NODE, "Join the cluster");

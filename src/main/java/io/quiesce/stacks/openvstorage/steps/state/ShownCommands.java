@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.command.CommandLine;
+import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 /** The commands that plans show. Each step wraps its command in probes, which the run's record has too. Pure. */
 public final class ShownCommands {
 
-    public static final String POWER_OFF = "shutdown -h now";
+    public static final String POWER_OFF = PowerOff.LINE;
     public static final String POWER_ON = "power on  # a request to the BMC";
     public static final String START_RABBITMQ =
             "service %s start  # with systemctl where there is systemd".formatted(NodeFacts.RABBITMQ_SERVICE);
