@@ -54,7 +54,7 @@ class PlanOrderTest {
                         "a (only if: Needed? [drain is true])",
                         "b (only if: Needed? [drain is true])",
                         "c (only if: Needed? [drain is true])",
-                        "shut down");
+                        "shutdown -h now");
     }
 
     @Test

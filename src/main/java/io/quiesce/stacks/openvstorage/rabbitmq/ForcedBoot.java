@@ -66,7 +66,6 @@ public final class ForcedBoot {
         CommandResult result = runner.run(
                 node,
                 Command.act("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE)
-                        .wrapping("rabbitmqctl force_boot")
                         .describedAs("Force RabbitMQ to boot"));
         if (!(result instanceof Exited exited)) {
             return new NotRead<>("whether the boot is forced is not known: " + Reading.endingText(result), result);

@@ -29,7 +29,6 @@ final class BugReportMarkdown {
         if (report.origin() != null) {
             text.paragraph(plain(report.origin()));
         }
-        text.paragraph("Open vStorage takes bug reports at https://github.com/openvstorage/openvstorage/issues.");
         addEnvironment(report.nodes());
         addVersions(report.nodes());
         addProblems(report.problems());

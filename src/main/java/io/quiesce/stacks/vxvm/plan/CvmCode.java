@@ -76,4 +76,9 @@ public enum CvmCode implements FindingCode {
     public FindingTemplate template() {
         return template;
     }
+
+    @Override
+    public boolean isNotChecked() {
+        return this == PROBE_UNREAD;
+    }
 }

@@ -64,8 +64,6 @@ class BugReportTest {
 
                 Written by the run r1 on ovs.
 
-                Open vStorage takes bug reports at https://github.com/openvstorage/openvstorage/issues.
-
                 ## Environment
 
                 | node | role | configuration | init | system | kernel |
