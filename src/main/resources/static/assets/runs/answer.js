@@ -1,5 +1,5 @@
 // Fills the top of the run page: the state of the storage, how the run ended, what to do, what is still in effect, and
-// the nodes.
+// the nodes. Tasklist shows the same.
 
 import { byId, element, fillIfChanged, setHeadline, setText, show, showText } from './elements.js';
 import { countsByPresence, showNodes } from './nodes.js';
@@ -7,13 +7,13 @@ import { seriesLines } from './series.js';
 import { statusSign } from './signs.js';
 import { urlOf } from './source.js';
 import { start } from './starting.js';
+import { bundleLink, reportLink } from './support.js';
 import { age, counted, listed, shortTime } from './words.js';
 
 const MAX_NAMED_NODES = 8;
 const MAX_FURTHER_PROBLEMS = 3;
 
-const title = document.title;
-const { mayStart, mayCheck } = byId('run').dataset;
+const rights = () => byId('run').dataset;
 
 // checkNow: asks for a new state of the cluster
 // planFacts: the paragraphs about the plan of a plan-only run
@@ -24,7 +24,6 @@ export function showAnswer(live, { checkNow, planFacts }) {
   showText(byId('todo'), answer.todo);
   setText(byId('span'), ` at ${shortTime(run.started)}`);
   byId('answer').className = `q-answer q-tone-${answer.tone}`;
-  document.title = live.tasks.length > 0 || live.series?.current?.asks ? `(?) ${title}` : title;
   const lines = seriesLines(live);
   fillIfChanged(byId('why'), [cluster, plan, run.ended, lines.map(line => line.textContent)],
     () => planFacts ?? [...why(live, checkNow), ...lines]);
@@ -32,10 +31,20 @@ export function showAnswer(live, { checkNow, planFacts }) {
     .map(({ text }) => element('p', { class: 'q-caution' }, statusSign('warning', true), element('strong', { text }))));
   fillIfChanged(byId('next'), cluster.button, () => (cluster.button ? [mainButton(cluster.button)] : []));
   fillIfChanged(byId('others'), [cluster.button, cluster.others, cluster.heldBy], () => besideButton(cluster));
+  showSupport(live);
   showEffects(live);
   show(byId('nodes-section'), nodes.length > 0 && !plan);
   setText(byId('node-count'), countsByPresence(nodes));
   showNodes(byId('nodes'), nodes, cluster.leads ? cluster.state : null, ahead);
+}
+
+// A saved record has no place for these links, since it has no server.
+function showSupport({ run, answer, reports }) {
+  const wentWrong = answer.tone === 'bad' || answer.tone === 'remarks';
+  if (byId('support')) {
+    fillIfChanged(byId('support'), [wentWrong, reports], () =>
+      [...reports.map(({ number }) => reportLink(run.id, number)), ...(wentWrong ? [bundleLink(run.id)] : [])]);
+  }
 }
 
 // An abort is recorded as a decision without a task of the diagram.
@@ -73,14 +82,14 @@ function stateAge(run, { state, checking, heldBy }, checkNow) {
   if (checking) {
     return line(...checked, `Checking the state of ${run.cluster}\u2026`);
   }
-  const control = mayCheck && !heldBy
+  const control = rights().mayCheck && !heldBy
     ? element('button', { type: 'button', class: 'q-link', id: 'check-now', text: 'Check now', onclick: checkNow })
     : null;
   return line(...(control && !state ? [`${run.cluster} has not been checked since. `] : checked), control);
 }
 
 function mainButton(button) {
-  return mayStart
+  return rights().mayStart
     ? element('button', { type: 'button', class: 'q-button q-button-next', text: `${button.label}\u2026`,
       onclick: () => start(button) })
     : element('p', {}, 'Ask an operator: ', element('strong', { text: `${button.label}.` }));
@@ -92,7 +101,7 @@ function besideButton({ button, others, heldBy }) {
       onclick: () => start(each) }));
   return [
     button?.purpose && element('p', { class: 'q-small', text: button.purpose }),
-    ...(mayStart ? others.map(other) : []),
+    ...(rights().mayStart ? others.map(other) : []),
     heldBy && element('p', {}, element('a', { href: urlOf(`runs/${encodeURIComponent(heldBy)}`), text: 'Open that run' })),
   ].filter(Boolean);
 }

@@ -10,6 +10,12 @@ import { counted } from './words.js';
 // Beyond this many warnings, one more tick accepts them all.
 const MAX_SINGLE_TICKS = 10;
 
+// Such as "Shut down ovs-lab now?"
+export function approvalHeadline({ view, starts }, live) {
+  const text = live.plan?.headline ?? `Plan: ${view.title}`;
+  return isBlocked(view) ? text : `${text} ${starts}?`;
+}
+
 export class Approval {
 
   ticks = element('div', { class: 'ask-ticks', role: 'group', 'aria-label': 'Warnings to accept',
@@ -26,11 +32,6 @@ export class Approval {
     Object.assign(this, { question, live, view, blocked: isBlocked(view), warnings: warningsOf(view, live) });
     fillIfChanged(this.ticks, [view.hash, view.findings, question.mayAnswer], () => this.newTicks());
     this.showGuard();
-  }
-
-  headline() {
-    const text = this.live.plan?.headline;
-    return text ? text + (this.blocked ? '' : '?') : `Plan: ${this.view.title}`;
   }
 
   facts() {

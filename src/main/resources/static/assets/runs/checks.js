@@ -2,17 +2,18 @@
 
 const ORDER = ['blocks', 'needs consent', 'informs'];
 
-// Returns { problems, passed }. Equal results on several nodes share one row.
+// Returns { notChecked, problems, passed }. Equal results on several nodes share one row.
 export function checkRows({ checks = [], findings }, cluster) {
   const isOfCheck = finding => checks.length > 0 && finding.code?.startsWith('check.');
   const rows = [
     ...checks.map(check => ({ ...check, results: [check], subjects: check.subject === cluster ? [] : [check.subject] })),
     ...findings.filter(finding => !isOfCheck(finding))
-      .map(({ severity, subject, text }) => ({ severity, sentence: text, results: [], subjects: [subject] })),
+      .map(({ severity, notChecked, subject, text }) => ({ severity, notChecked, sentence: text, results: [], subjects: [subject] })),
   ];
   const all = merged(rows).map(row => ({ ...row, status: statusOf(row) }));
   return {
-    problems: ORDER.flatMap(severity => all.filter(row => row.severity === severity)),
+    notChecked: all.filter(row => row.notChecked),
+    problems: ORDER.flatMap(severity => all.filter(row => row.severity === severity && !row.notChecked)),
     passed: all.filter(row => !row.severity),
   };
 }

@@ -90,13 +90,21 @@ export function planLists(view, live, { wholeUrl = null, again = null } = {}) {
     ? { node: 'Node', name: 'Name' }
     : { node: 'Node', name: 'Name', state: 'State', autostart: 'Starts with its node' };
   return element('div', { class: 'plan' },
-    lists.table('changes', 'What has changed since then', { change: 'Change', where: 'Where', what: 'What' }),
-    lists.checks(again),
-    lists.nodes(),
-    lists.table('volumes', 'Shared volumes that are open on the node, and who holds them',
-      { volume: 'Volume', holder: 'Held by', kind: 'What it is' }),
-    lists.table('vms', `Virtual machines that will be ${view.from ? 'started' : 'stopped'}`, guestColumns),
-    lists.steps());
+    lists.notChecked(),
+    element('div', { class: 'plan-columns' },
+      element('div', {},
+        lists.table('changes', 'What has changed since then', { change: 'Change', where: 'Where', what: 'What' }),
+        lists.checks(again),
+        lists.nodes(),
+        lists.table('volumes', 'Shared volumes that are open on the node, and who holds them',
+          { volume: 'Volume', holder: 'Held by', kind: 'What it is' }),
+        lists.table('vms', `Virtual machines that will be ${view.from ? 'started' : 'stopped'}`, guestColumns)),
+      lists.steps()));
+}
+
+export function planNotChecked(view, live) {
+  loadStyle('runs/plan.css');
+  return element('div', { class: 'plan' }, new PlanLists(view, live, null).notChecked());
 }
 
 export const planNodes = (view, live) => new PlanLists(view, live, null).nodes();
@@ -158,8 +166,15 @@ class PlanLists {
       this.folded(isLong, `Show ${rows.length} rows`, table));
   }
 
+  notChecked() {
+    const rows = checkRows(this.view, this.live.run.cluster).notChecked;
+    return rows.length === 0 ? null : element('section', { class: 'plan-not-checked plan-verdict plan-consent' },
+      element('h3', { text: 'Not checked' }),
+      ...rows.map(row => element('div', {}, this.nodeNames(row.subjects), `: ${row.sentence}`)));
+  }
+
   checks(again) {
-    const { problems, passed } = checkRows(this.view, this.live.run.cluster);
+    const { notChecked, problems, passed } = checkRows(this.view, this.live.run.cluster);
     const counts = Object.keys(STATUS_WORDS)
       .map(status => [countOf([...problems, ...passed], row => row.status === status), status])
       .filter(([count]) => count > 0)
@@ -167,9 +182,11 @@ class PlanLists {
     const madeAt = this.live.plan?.madeAt;
     const checked = madeAt && checkedAgo(madeAt, counts.length > 0 ? ' \u00b7 ' : '');
     const isQuiet = passed.length === 0 && problems.every(row => row.status === 'note');
+    const isComplete = notChecked.length === 0 && !this.view.cut?.findings;
+    const verdict = isComplete ? 'Nothing stands in the way.' : 'The checks that could be made have passed.';
     const rows = [...problems.map((row, index) => this.problem(row, problems.slice(0, index))),
       passed.length > 0 ? this.passed(passed) : null,
-      isQuiet ? checkRow({ status: 'ok' }, acrossRow('Nothing stands in the way.')) : null];
+      isQuiet ? checkRow({ status: 'ok' }, acrossRow(verdict)) : null];
     return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked], element('ul', {}, ...rows), again);
   }
 
@@ -254,7 +271,7 @@ class PlanLists {
         list(past)));
     const isPerNode = hasOrder(series) && !isOfSite(series);
     return this.section('steps', isPerNode ? 'On each node' : 'Plan', [summary], content,
-      steps.some(step => step.drawn || step.command) ? this.linkToWhole('Show all commands') : null);
+      this.wholeUrl && steps.some(step => step.drawn || step.command) ? commandsToggle(content) : null);
   }
 
   step(step) {
@@ -295,6 +312,17 @@ class PlanLists {
       [index > 0 ? ', ' : null, element('span', { class: 'plan-node', text: name })]));
     return this.folded(nodes.length > MAX_NAMED_NODES, listed(nodes, 3), names);
   }
+}
+
+// Unfolds the commands in place, so that the approver keeps the question.
+function commandsToggle(steps) {
+  let open = false;
+  const onclick = ({ currentTarget }) => {
+    open = !open;
+    steps.querySelectorAll(':scope > details, .plan-more').forEach(details => { details.open = open; });
+    currentTarget.textContent = `${open ? 'Hide' : 'Show'} all commands`;
+  };
+  return element('button', { type: 'button', class: 'plan-link', text: 'Show all commands', onclick });
 }
 
 function checkRow({ status, severity }, ...cells) {

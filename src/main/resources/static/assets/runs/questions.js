@@ -1,12 +1,13 @@
 // Shows the open questions of a run in <section id="questions" data-run="…"> and sends the answers. Nobody has to claim
 // a task first.
 
-import { Approval } from './approval.js';
+import { Approval, approvalHeadline } from './approval.js';
 import { fetchBar, showOpenQuestions } from './bar.js';
 import { element, syncChildren, setHeadline, setText, show, showText } from './elements.js';
-import { planFingerprint, planLists, planNodes } from './plan.js';
+import { isBlocked, planFingerprint, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
 import { startAfterEnd } from './starting.js';
+import { bundleLink } from './support.js';
 import { loadStyle } from './vendored.js';
 import { clock, minute, showAges, zoneName } from './words.js';
 
@@ -132,6 +133,11 @@ function risks(parts) {
       element('li', {}, element('strong', { text: `${importance}: ` }), what.join(': '))))];
 }
 
+// A person may want help before deciding, at any question but a plan that can be approved.
+export function supportOffer({ run, plan }) {
+  return plan && !isBlocked(plan.view) ? [] : [element('p', { class: 'ask-hint' }, bundleLink(run))];
+}
+
 class Question {
 
   constructor(questions, question) {
@@ -165,7 +171,7 @@ class Question {
     const { person, who, mayAnswer, choices, fields, plan } = question;
     const { live } = this.questions;
     this.approval?.update(question, live);
-    setHeadline(this.title, plan ? this.approval.headline() : question.title);
+    setHeadline(this.title, plan ? approvalHeadline(plan, live) : question.title);
     this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, linesOf(question, 'advice'), minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
     this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],
@@ -194,7 +200,8 @@ class Question {
       element('h3', { text: 'What to do now' }),
       ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: instruction(question) }))]),
       ...(ofChild ? [ofChild] : []),
-      element('p', { class: 'ask-hint', text: [question.who, ...remarks].filter(Boolean).join(' ') }));
+      element('p', { class: 'ask-hint', text: [question.who, ...remarks].filter(Boolean).join(' ') }),
+      ...supportOffer(question));
   }
 
   // A leading text and the situation of the cluster go above the buttons; all other parts go below them.
@@ -296,6 +303,7 @@ class Question {
     this.formHost.replaceChildren(form);
     show(this.formHost, true);
     (form.querySelector('input, select, textarea') ?? submitButton).focus();
+    this.formHost.scrollIntoView({ block: 'nearest' });
   }
 
   // The label and the text area, or nothing if the choice takes no comment.

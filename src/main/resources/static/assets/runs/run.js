@@ -29,6 +29,7 @@ const ACTIONS = {
   requeue: 'requeued a node',
 };
 
+const title = document.title;
 const page = document.getElementById('run');
 const source = byId('record')
   ? new RecordSource(JSON.parse(byId('record').textContent))
@@ -69,6 +70,7 @@ async function showRun(live) {
   latest = live;
   show(byId('trouble'), false);
   showAnswer(live, { checkNow: source.isRecord ? null : checkNow, planFacts: await showPlan(live) });
+  document.title = live.tasks.length > 0 || live.series?.current?.asks ? `(?) ${title}` : title;
   unfoldWhatMatters(live, before);
   series.update(live);
   setText(byId('ended-label'), live.run.ended ? 'Ended' : 'So far');

@@ -30,6 +30,11 @@ export class RunSource {
     return (await fetchOk(this.address('diagram', definition), 'application/xml')).text();
   }
 
+  // The page of the run, as a document in which no script runs.
+  async page() {
+    return new DOMParser().parseFromString(await (await fetchOk(this.address(), 'text/html')).text(), 'text/html');
+  }
+
   plan() {
     return fetchJson(this.address('plan.json'));
   }

@@ -21,7 +21,8 @@ public record Question(
         List<Choice> choices,
         List<Field> fields,
         @Schema(description = "Set if the question approves the plan of the run that asks.") @Nullable
-                String planHash) {
+                String planHash,
+@Schema(description = "When that plan starts once it is approved: 'now', or 'at' and a time.") @Nullable String starts) {
 
     public record Part(
             @Schema(allowableValues = {"text", "table", "output"}) String kind,

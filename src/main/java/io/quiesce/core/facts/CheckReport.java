@@ -13,6 +13,7 @@ public final class CheckReport {
 
     private final String name;
     private final String subject;
+    private final List<Item> objects = new ArrayList<>();
     private final List<Item> nodes = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private @Nullable Remedy remedy;
@@ -22,6 +23,12 @@ public final class CheckReport {
     public CheckReport(String name, String subject) {
         this.name = name;
         this.subject = subject;
+    }
+
+    /** Names a thing that the result is about. */
+    public CheckReport object(String object, String detail) {
+        objects.add(new Item(object, detail));
+        return this;
     }
 
     /** @param cell a few words for the node's cell on the pages */
@@ -48,6 +55,6 @@ public final class CheckReport {
 
     public CheckResult as(CheckStatus status, String sentence) {
         String output = lines.stream().limit(MAX_LINES).map(Finding::abridged).collect(Collectors.joining("\n"));
-        return new CheckResult(name, subject, status, sentence, List.of(), nodes, remedy, advice, output);
+        return new CheckResult(name, subject, status, sentence, objects, nodes, remedy, advice, output);
     }
 }

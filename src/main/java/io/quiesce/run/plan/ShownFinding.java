@@ -12,19 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param severity the value that conditions in forms test, including forms of earlier releases
  * @param importance the label shown to people
  * @param code the stable id of the finding; absent if an earlier release stored the plan
+ * @param notChecked whether it is a note about something that could not be checked; a warning stays a warning
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ShownFinding(String severity, String importance, String subject, String text, @Nullable String code) {
+public record ShownFinding(String severity, String importance, String subject, String text, @Nullable String code, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notChecked) {
 
     public static ShownFinding of(Finding finding) {
+        boolean notChecked = finding.notChecked() && finding.severity() == FindingSeverity.INFORMS;
         String importance =
                 switch (finding.severity()) {
                     case BLOCKS -> "Must be fixed first";
                     case NEEDS_CONSENT -> "You accept this";
-                    case INFORMS -> "Note";
+                    case INFORMS -> notChecked ? "Not checked" : "Note";
                 };
         String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return new ShownFinding(severity, importance, finding.subject(), finding.text(), finding.code());
+        return new ShownFinding(severity, importance, finding.subject(), finding.text(), finding.code(), notChecked);
     }
 
     FindingSeverity effect() {
@@ -32,6 +34,6 @@ public record ShownFinding(String severity, String importance, String subject, S
     }
 
     ShownFinding abridged() {
-        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text), code);
+        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text), code, notChecked);
     }
 }

@@ -20,4 +20,9 @@ public record OfferedChoice(
     OfferedChoice refusedBecause(String reason) {
         return new OfferedChoice(value, label, cost, force, needsComment, reason);
     }
+
+    /** Adds to the label of an approval when its plan starts. Other choices stay as they are. */
+    public OfferedChoice starting(String when) {
+        return value.equals("approve") ? new OfferedChoice(value, label + " and start " + when, cost, force, needsComment, whyNot) : this;
+    }
 }

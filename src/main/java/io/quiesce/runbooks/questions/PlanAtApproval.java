@@ -1,10 +1,14 @@
 package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.run.plan.PlanViews;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.TaskForm;
+import java.time.Clock;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -22,10 +26,14 @@ public final class PlanAtApproval {
     private final ObjectProvider<ProcessEngine> engine;
     private final PlanViews views;
     private final String shippedForm;
+    private final WaitingRuns waiting;
+    private final Clock clock;
 
-    PlanAtApproval(ObjectProvider<ProcessEngine> engine, PlanViews views, ShippedFiles shipped) {
+    PlanAtApproval(ObjectProvider<ProcessEngine> engine, PlanViews views, ShippedFiles shipped, WaitingRuns waiting, Clock clock) {
         this.engine = engine;
         this.views = views;
+this.waiting = waiting;
+this.clock = clock;
         this.shippedForm = shipped.readForms().texts().getOrDefault("approve-plan.form", "");
     }
 
@@ -46,7 +54,12 @@ public final class PlanAtApproval {
 
     private Optional<QuestionPlan> of(TaskEntity task) {
         return runOfApproval(task).flatMap(runId -> views.of(runId)
-                .map(view -> new QuestionPlan(view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task))));
+                .map(view -> new QuestionPlan(view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
+    }
+
+    /** A plan that is approved after its time starts at once. */
+    private String starts(String runId) {
+        return waiting.of(runId).map(WaitingRun::notBefore).filter(clock.instant()::isBefore).map(time -> "at " + TimeFormat.text(time)).orElse("now");
     }
 
     private boolean formRepeats(TaskEntity task) {

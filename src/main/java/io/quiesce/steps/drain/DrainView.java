@@ -18,6 +18,7 @@ import java.util.List;
  * @param title the label of the wait; empty if its form has a title of its own
  * @param sentence what the polled check last said; empty for any other wait
  * @param trend the progress so far, in one sentence
+ * @param nodes the nodes on which something is left
  * @param forecast how long the rest will take; empty if unknown
  */
 record DrainView(
@@ -30,10 +31,13 @@ record DrainView(
         String why,
         String verdict,
         String trend,
+        String nodes,
         String forecast,
         String since,
         String updated,
         List<DrainRow> rows) {
+
+    private static final int NAMED_NODES = 6;
 
     static DrainView of(String name, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         Sample latest = progress.latest();
@@ -52,10 +56,17 @@ record DrainView(
                 stuck ? "stuck" : "limit",
                 stuck ? "stuck" : pace,
                 trend(progress, rows),
+nodes(rows, latest.left()),
                 stuck ? "" : forecast,
                 TimeFormat.text(progress.samples().get(0).at()),
                 TimeFormat.text(latest.at()),
                 rows);
+    }
+
+    /** The rows may be only some of what is left. */
+    private static String nodes(List<DrainRow> rows, long left) {
+        List<String> nodes = rows.stream().map(DrainRow::node).distinct().sorted().toList();
+        return nodes.isEmpty() ? "unknown nodes" : Naming.firstFew(nodes, NAMED_NODES) + (rows.size() < left ? ", and perhaps on other nodes" : "");
     }
 
     private static String trend(DrainProgress progress, List<DrainRow> rows) {

@@ -40,23 +40,23 @@ final class Situations {
     }
 
     FormPart at(String runId, String cluster, OpenTask task) {
+        List<OpenChange> open = changes.of(cluster);
         // an older state says nothing about a cluster that the run has worked on since
         String state = status.latest(cluster)
                 .filter(taken -> !taken.checkedAt().isBefore(task.since()))
                 .map(taken ->
-                        "%s Checked at %s.".formatted(StateWords.duringRun(taken), TimeFormat.text(taken.checkedAt())))
+                        "%s Checked at %s.".formatted(StateWords.duringRun(taken, open), TimeFormat.text(taken.checkedAt())))
                 .orElseGet(() -> NodeWords.presence(seen.all().stream()
                         .filter(node -> node.target().cluster().equals(cluster))
                         .toList()));
         List<String> lines = Stream.of(
-                        state, (NodeWords.reboots(reboots.of(List.of(runId))) + " " + changed(cluster)).strip())
+                        state, (NodeWords.reboots(reboots.of(List.of(runId))) + " " + changed(phrases(open))).strip())
                 .filter(line -> !line.isEmpty())
                 .toList();
         return new FormPart(FormPartKind.situation, "", lines);
     }
 
-    private String changed(String cluster) {
-        List<String> open = phrases(changes.of(cluster));
+    private static String changed(List<String> open) {
         if (open.isEmpty()) {
             return "Quiesce has no record of anything that it must put back.";
         }

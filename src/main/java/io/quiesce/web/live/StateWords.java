@@ -1,8 +1,10 @@
 package io.quiesce.web.live;
 
 import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,11 @@ public final class StateWords {
 
     /** Like {@link #headline}, for whoever decides while a run is at work. It always says whether data is served. */
     public static String duringRun(ClusterState state) {
+        return duringRun(state, List.of());
+    }
+
+    /** @param listed the open changes that the reader is shown too; a warning that only repeats them is left out */
+    public static String duringRun(ClusterState state, List<OpenChange> listed) {
         if (state.service() == ClusterState.Service.SERVES_DATA || state.shutDown()) {
             return headline(state);
         }
@@ -29,11 +36,18 @@ public final class StateWords {
                 ? state.cluster() + " serves data, but is degraded"
                 : verdict(state);
         return state.problems().stream()
+                .filter(problem -> !repeats(problem, listed))
                 .map(problem -> located(state, problem))
                 .distinct()
                 .limit(MAX_PROBLEMS)
                 .collect(Collectors.joining(" ", verdict + ". ", ""))
                 .strip();
+    }
+
+    private static boolean repeats(CheckResult problem, List<OpenChange> changes) {
+        List<String> nodes = problem.nodes().stream().map(CheckResult.Item::name).toList();
+        List<String> changed = changes.stream().filter(change -> nodes.contains(change.node())).map(OpenChange::name).toList();
+        return problem.status() == CheckStatus.WARNING && !problem.objects().isEmpty() && !problem.objectsCut() && changed.containsAll(problem.objectNames());
     }
 
     /** Adds the hosts to the sentence of a check that each host answers for itself. */

@@ -240,7 +240,7 @@ class PageScriptsIT {
             const questions = new Questions(document.body.appendChild(document.createElement('section')));
             questions.stop();
             const ask = question => questions.update([{
-              task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', parts: [], fields: [], choices: [], ...question,
+              run: 'r', task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', parts: [], fields: [], choices: [], ...question,
             }]);
             """;
 
@@ -271,7 +271,7 @@ class PageScriptsIT {
               headline: 'Stop n2', madeAt: at, remedies: [{ check: 'Quorum', subject: 'c', blocks: true, button: remedy }] } };
             const askAbout = (checks, findings = []) => ask({
               mayStart: true, choices: [{ value: 'approve', label: 'Approve' }, { value: 'reject', label: 'Reject' }],
-              plan: { whole: '/plan', view: { hash: 'h', title: 'Stop', steps: [], checks, findings: [...findings,
+              plan: { starts: 'now', whole: '/plan', view: { hash: 'h', title: 'Stop', steps: [], checks, findings: [...findings,
                 ...checks.filter(each => each.severity).map(each => ({ ...each, code: 'check.result', text: each.sentence }))] } },
             });
             const texts = selector => [...document.querySelectorAll(selector)].map(each => each.textContent);
@@ -291,6 +291,32 @@ class PageScriptsIT {
                 .isEqualTo(List.of(
                         List.of("Critical", "Warning", "Note", "OK"),
                         List.of("Is silent.", "n1, n2: <b>Clock</b>", "Is up.", "Flags, Disks")));
+    }
+
+    @Test
+    void whatWasNotCheckedComesFirstAndThePlanGivesNoAllClear() {
+        String script =
+                """
+                askAbout([], [{ severity: 'informs', subject: 'n1', text: 'Is up.' },
+                  { severity: 'informs', notChecked: true, subject: 'pool', text: '<b>Clients</b> are unknown.' }]);
+                return texts('.ask-what h2, .plan-not-checked > *, .plan-findings :is(.plan-wide, .plan-both)');
+                """;
+
+        assertThat(run(PLAN + script)).isEqualTo(List.of("Stop n2 now?", "Not checked", "pool: <b>Clients</b> are unknown.", "Is up.", "The checks that could be made have passed."));
+    }
+
+    @Test
+    void aFailureAndABlockedPlanOfferTheSupportBundleOfTheRunThatAsks() {
+        String script =
+                """
+                const links = () => [...document.querySelectorAll('a[download]')].map(link => link.pathname);
+                askAbout([check('Quorum', 'c', 'critical', 'blocks')]);
+                const ofPlan = links();
+                ask({ task: 'f', run: 'child', question: 'Task_ResolveFailure' });
+                return [...ofPlan, ...links()];
+                """;
+
+        assertThat(run(PLAN + script)).isEqualTo(List.of("/runs/r/support-bundle.json", "/runs/child/support-bundle.json"));
     }
 
     @Test

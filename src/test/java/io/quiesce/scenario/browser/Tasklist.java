@@ -10,6 +10,7 @@ import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
@@ -83,18 +84,19 @@ final class Tasklist {
     }
 
     private void awaitFollowedRun() {
-        see(By.id("followed-run"));
+        // an open task hides the banner
+        wait.until(page -> page.findElement(By.id("followed-run")));
         assertThat(driver.getCurrentUrl()).startsWith(url);
     }
 
-    /** Waits until the strip about the last started or answered run says this. */
+    /** Waits until the banner of the last started or answered run says this. */
     void follows(String words) {
         wait.until(page -> page.findElement(By.id("followed-run")).getText().contains(words));
     }
 
     /** Returns the warning that a run has left at its end. */
     String warning() {
-        return see(By.className("run-warning")).getText();
+        return see(By.cssSelector("#followed-run .q-caution")).getText();
     }
 
     /** Waits until a task opens by itself, and asserts that its headline and its buttons need no scrolling. */
@@ -106,6 +108,39 @@ final class Tasklist {
                                 "return [...document.querySelectorAll('.ask-what h2, .ask-choice button')]"
                                         + ".map(one => one.getBoundingClientRect()).every(box => box.top > 0 && box.bottom < innerHeight - 25)"))
                 .isEqualTo(true);
+    }
+
+    /** Waits until the first such element is in the window from top to bottom, with nothing over it. */
+    void showsWithoutScrolling(String selector) {
+        wait.until(page -> driver.executeScript(
+                """
+                const { left, width, top, bottom } = arguments[0].getBoundingClientRect();
+                return [top + 2, bottom - 2].every(y => arguments[0].contains(document.elementFromPoint(left + width / 2, y)));
+                """, page.findElement(By.cssSelector(selector))));
+    }
+
+    /** Opens the list of runbooks, types without a further click, and chooses one. */
+    void searchRunbook(String typed, String runbook) {
+        click(startProcess());
+        see(By.cssSelector(".processes a:focus"));
+        new Actions(driver).sendKeys(typed).perform();
+        wait.until(page -> page.findElements(By.cssSelector(".processes a")).stream().allMatch(link -> link.getText().contains(typed)));
+        click(text("a", runbook));
+    }
+
+    void press(String button) {
+        click(text("button", button));
+    }
+
+    /** Accepts each warning of the open plan. */
+    void tickWarnings() {
+        driver.findElements(By.cssSelector(".ask-ticks input")).forEach(WebElement::click);
+    }
+
+    /** Gives the reason that an answer asks for, and sends it. */
+    void giveReason(String reason) {
+        type(By.cssSelector(".ask-asked textarea"), reason);
+        click(By.cssSelector(".ask-asked [type=submit]"));
     }
 
     private void comeBack() {
@@ -127,13 +162,13 @@ final class Tasklist {
         type(By.xpath(fieldXpath(label) + "//*[self::textarea or self::input]"), text);
     }
 
-    /** Waits for a task in the list, and answers it with the button of this name. */
+    /** Waits for a task in the list, and answers it with the button whose name starts with this text. */
     void answer(String task, String choice) {
         comeBack();
         click(card(task));
         see(By.xpath("//h2[normalize-space()='" + task + "']"));
         click(text("a", "Answer"));
-        click(By.xpath("//*[contains(@class,'ask-all')]//button[normalize-space()='" + choice + "']"));
+        click(By.xpath("//*[contains(@class,'ask-all')]//button[starts-with(normalize-space(),'" + choice + "')]"));
     }
 
     /** Waits for a task in the list, opens its form and claims it. */

@@ -12,6 +12,7 @@ import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class TasklistIT extends ScenarioIT {
     final RealBrowser auditor = new RealBrowser("-auditor");
 
     private final OurPages pages = new OurPages(auditor);
+    private final OurPages screen = new OurPages(browser);
 
     @Test
     void anAuditorWatchesLiveWhileAnOperatorStopsAServer() throws IOException {
@@ -117,41 +119,102 @@ class TasklistIT extends ScenarioIT {
         assertThat(leases()).isZero();
     }
 
+    private Tasklist onALaptop() {
+        browser.driver().executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
+        tasklist.logIn("operator", "lab");
+        return tasklist;
+    }
+
     @Test
     void aPersonStaysInTasklistAndSeesEachAnswerWithoutScrolling() {
         hosts.fault("ovs-e1", FROZEN, Map.of());
-        browser.driver()
-                .executeCdpCommand(
-                        "Emulation.setDeviceMetricsOverride",
-                        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
-        Tasklist tasklist = new Tasklist(browser.driver(), port);
-        tasklist.logIn("operator", "lab");
+        Tasklist tasklist = onALaptop();
         tasklist.openStartForm("open-vstorage-shutdown", "ovs-lab");
-        tasklist.fill("Reason", "New UPS");
+        tasklist.fill("Reason", "CHG-2041: new UPS");
         tasklist.start();
 
         tasklist.opensWithAnswersInSight("Approve plan");
-        tasklist.answer("Approve plan", "Approve");
+        Shot.of(browser, "plan");
+        screen.reads(By.cssSelector(".ask-what h2"), "Shut down ovs-lab now?");
+        screen.sees(By.className("plan-not-checked"), "vpool1, vpool2");
+        tasklist.showsWithoutScrolling(".plan-steps li:nth-child(2)");
+        tasklist.press("Show all commands");
+        screen.sees(By.className("plan-steps"), "shutdown -h now");
+        tasklist.showsWithoutScrolling("[data-choice=approve] button");
+        Shot.of(browser, "commands");
+        tasklist.press("Approve and start now");
+
         tasklist.opensWithAnswersInSight("Decide on long flush");
+        screen.sees(By.className("ask-why"), "They are on ovs-e1.");
+        Shot.of(browser, "flush");
+        browser.driver().findElement(By.className("ask-force")).click();
+        tasklist.showsWithoutScrolling(".ask-asked form");
+        Shot.of(browser, "force");
+        tasklist.giveReason("The electricians cannot wait");
+        onlyRun("ovs-lab").decide("approver", "Task_ConfirmForce", "confirm");
+
+        assertThat(tasklist.warning()).contains("ovs-e1 may hold data");
+        tasklist.follows("Support bundle");
+        screen.sees(By.cssSelector("#followed-run #next button"), "Restart");
+        screen.reads(By.cssSelector(".q-top a[href$='/questions']"), "Questions");
+        Shot.of(browser, "banner");
 
         hosts.mend("ovs-e1", FROZEN);
-        tasklist.follows("Environment is off");
+        tasklist.searchRunbook("vStorage", "Open vStorage: restart environment");
+        tasklist.select("Cluster", "ovs-lab");
+        tasklist.fill("Reason", "The UPS is in");
+        tasklist.start();
+        tasklist.opensWithAnswersInSight("Approve plan");
+        tasklist.tickWarnings();
+        tasklist.press("Approve and start now");
+
+        tasklist.follows("Environment is back");
+        Shot.of(browser, "back");
+        screen.sees(By.cssSelector("#why p:has(.q-status-ok)"), "backend");
+        assertThat(browser.driver().findElements(By.className("q-caution"))).isEmpty();
+    }
+
+    @Test
+    void theApprovalOfALaterRunNamesItsTime() {
+        Run run = start("open-vstorage-shutdown", Map.of("cluster", cluster(), "reason", "New UPS", "notBefore", LocalDate.now().plusDays(3) + " 02:00"));
+        Tasklist tasklist = onALaptop();
+
+        tasklist.open("Approve plan");
+        screen.sees(By.className("plan-headline"), " 02:00");
+        Shot.of(browser, "form0");
+        tasklist.choose("Approve");
+        Shot.of(browser, "form");
+        tasklist.showsWithoutScrolling(".plan-headline");
+
+        screen.open(port, "/runs/" + run.id());
+        screen.sees(By.cssSelector(".ask-what h2"), " 02:00");
+        screen.sees(By.cssSelector("[data-choice=approve] button"), " 02:00");
+        Shot.of(browser, "later");
+        run.decide("operator", "Task_ApprovePlan", "reject");
+        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
 
     @Test
     void theWarningThatARunLeavesIsShownInTasklist() {
-        Tasklist tasklist = new Tasklist(browser.driver(), port);
-        tasklist.logIn("operator", "lab");
-        tasklist.openStartForm("vxvm-clean-leave", "vx-lab");
+        Tasklist tasklist = onALaptop();
+        tasklist.searchRunbook("Veritas", "Veritas: clean leave of a node");
+        tasklist.select("Cluster", "vx-lab");
         tasklist.select("Node", "vx-2");
         tasklist.fill("Reason", "New HBA");
+        Shot.lab(port).fault("vx-2", "process-holder", Map.of());
         tasklist.start();
 
         try {
+            tasklist.opensWithAnswersInSight("Approve plan");
+            Shot.of(browser, "vxplan");
+            tasklist.showsWithoutScrolling(".plan-steps li:nth-child(2)");
             onlyRun("vx-lab/vx-2").decide("operator", "Task_ApprovePlan", "approve");
+            Shot.drain(tasklist, browser, port);
 
             tasklist.follows("Node has left cleanly");
             assertThat(tasklist.warning()).contains("close its GAB ports");
+            Shot.of(browser, "left");
         } finally {
             // other tests share this lab
             new LabHosts(port, "vx-lab").reset();

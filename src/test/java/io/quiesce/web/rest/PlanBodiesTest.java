@@ -35,7 +35,7 @@ class PlanBodiesTest {
                  "volumes": [{"volume": "v", "holder": "db", "kind": "mount"}]}""");
 
         assertThat(plan.blocked()).isTrue();
-        assertThat(plan.findings()).containsExactly(new Plan.Finding("blocks", "n1", "Off.", "host.off"));
+        assertThat(plan.findings()).containsExactly(new Plan.Finding("blocks", "n1", "Off.", "host.off", false));
         assertThat(plan.notes()).hasSize(2).contains("n2 stays at 100%.").anyMatch(note -> note.contains("alan"));
         assertThat(plan.scripts()).containsEntry("a.sh", "sync");
         assertThat(plan.changes()).containsExactly(new Plan.Change("added", "n1", "stop"));

@@ -16,7 +16,7 @@ import org.springframework.http.HttpStatus;
 
 class QuestionBodiesTest {
 
-    private static final QuestionPlan PLAN = new QuestionPlan(Json.object().put("hash", "h1"), "", true);
+    private static final QuestionPlan PLAN = new QuestionPlan(Json.object().put("hash", "h1"), "", true, "now");
 
     private static Map<String, Object> approve(QuestionPlan plan, String hash) {
         OpenQuestion question = new OpenQuestion(

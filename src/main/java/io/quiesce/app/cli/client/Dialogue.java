@@ -43,8 +43,7 @@ final class Dialogue {
             }
         }
         console.line();
-        String title =
-                plan != null && question.title().endsWith(plan.title()) ? "Approve this plan?" : question.title();
+        String title = plan == null ? question.title() : approvalTitle(question, plan);
         console.line(Text.bold(title + (question.node().isEmpty() ? "" : " (" + question.node() + ")")));
         question.parts().forEach(part -> print(console, part));
         int width = question.choices().stream()
@@ -62,6 +61,13 @@ final class Dialogue {
             console.line(Text.warning("You may not answer. " + question.whyNot()));
         }
         return new Dialogue(console, server, question, plan == null ? null : plan.hash());
+    }
+
+    /** A server of an earlier release does not say when the plan starts. */
+    private static String approvalTitle(Question question, Plan plan) {
+        String start = question.starts() == null || plan.blocked() ? "" : " and start " + question.starts();
+        String ofForm = question.title().endsWith(plan.title()) ? "" : question.title() + " - ";
+        return ofForm + "Approve this plan" + start + "?";
     }
 
     private static Text meaning(Choice choice) {

@@ -27,12 +27,14 @@ final class PlanText {
         console.line(Text.bold("Plan: " + plan.title()));
         console.line("Requested by ", plan.startedBy(), plan.reason().isEmpty() ? "." : ": " + plan.reason());
         plan.notes().forEach(console::line);
+        List<Plan.Finding> findings = joined(plan.findings());
+        table(findings.stream().filter(Plan.Finding::notChecked).toList(), List.of("Not checked", "Why"), finding -> List.of(Text.warning(finding.subject()), finding.text()));
         table(
                 plan.changes(),
                 List.of("Since the approval", "Where", "What"),
                 change -> List.of(Text.warning(change.change()), change.where(), change.what()));
         table(
-                joined(plan.findings()),
+                findings.stream().filter(finding -> !finding.notChecked()).toList(),
                 List.of("Finding", "Where", "What"),
                 finding -> List.of(severity(finding.severity()), finding.subject(), finding.text()));
         checks(plan.checks());
@@ -59,7 +61,7 @@ final class PlanText {
                 List.of(finding.severity(), finding.text()),
                 finding,
                 (one, other) -> new Plan.Finding(
-                        one.severity(), one.subject() + ", " + other.subject(), one.text(), one.code())));
+                        one.severity(), one.subject() + ", " + other.subject(), one.text(), one.code(), one.notChecked())));
         return List.copyOf(rows.values());
     }
 

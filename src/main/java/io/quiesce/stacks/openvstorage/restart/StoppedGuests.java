@@ -48,6 +48,7 @@ public final class StoppedGuests {
         off.stream()
                 .collect(Collectors.groupingBy(MachineToStart::node, TreeMap::new, Collectors.toList()))
                 .forEach((node, its) -> report.node(node, names(its) + " stopped"));
+        off.forEach(machine -> report.object(machine.name(), "on " + machine.node()));
         NodeReadings.failures(listings).forEach((node, why) -> report.line(node.node() + ": " + why));
         String sentence =
                 Naming.verb(off.size(), "The virtual machine %s is stopped.", "The virtual machines %s are stopped.");

@@ -74,7 +74,7 @@ final class Bodies {
                 "ada",
                 blocked,
                 List.of(),
-                List.of(new Plan.Finding(blocked ? "blocks" : "needs consent", "racks", "One client is left.", null)),
+                List.of(new Plan.Finding(blocked ? "blocks" : "needs consent", "racks", "One client is left.", null, false)),
                 List.of(clients),
                 List.of(new Plan.Step(1, "db-1", null, "Reboot the host", "change", null)),
                 List.of(),
@@ -100,7 +100,7 @@ final class Bodies {
                         new Choice("approve", "Approve", "", false, false, ""),
                         new Choice("reject", "Reject", "", false, true, "")),
                 List.of(),
-                hash);
+hash, "now");
     }
 
     /** The child run {@code c1} asks. */
@@ -122,7 +122,7 @@ final class Bodies {
                         new Choice("skip", "Skip", "", false, true, ""),
                         new Choice("force", "Force", "", true, true, "There is no BMC.")),
                 List.of(new Field("ticket", "textfield", "Ticket", "", true, List.of(), "")),
-                null);
+                null, null);
     }
 
     static Question withoutChoices() {
@@ -140,7 +140,7 @@ final class Bodies {
                 List.of(),
                 List.of(),
                 List.of(),
-                null);
+                null, null);
     }
 
     static ClusterEntry cluster(String state, boolean checking) {

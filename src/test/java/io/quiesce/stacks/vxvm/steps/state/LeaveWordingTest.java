@@ -162,7 +162,7 @@ class LeaveWordingTest {
                         "Must be fixed first",
                         "vx-1",
                         LeaveCode.LAST_MEMBER.text(),
-                        LeaveCode.LAST_MEMBER.id()));
+                        LeaveCode.LAST_MEMBER.id(), false));
     }
 
     @Test

@@ -3,6 +3,9 @@
 
 import '../../../../assets/runs/camunda.js';
 
+// On a laptop the task needs the width, so the column of filters starts folded.
+document.body.classList.toggle('filters-column-close', innerWidth < 1600);
+
 export default {
   app: {
     name: 'Quiesce',

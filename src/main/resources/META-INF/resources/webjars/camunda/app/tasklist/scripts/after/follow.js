@@ -1,13 +1,24 @@
-// Keeps a person in Tasklist after a start or an answer. A strip says how the run goes on, and its next question opens.
+// Keeps a person in Tasklist after a start or an answer. The run's next question opens by itself. While no task is open,
+// the pane shows the top of the run's page.
 
-import { element, setText } from '../../../../../assets/runs/elements.js';
+import { showAnswer } from '../../../../../assets/runs/answer.js';
+import { fetchBar, showOpenQuestions } from '../../../../../assets/runs/bar.js';
+import { element, showText } from '../../../../../assets/runs/elements.js';
 import { fetchJson, RunSource } from '../../../../../assets/runs/source.js';
+import { loadStyle } from '../../../../../assets/runs/vendored.js';
+import { showAges } from '../../../../../assets/runs/words.js';
 
 const POLL_MILLIS = 1500;
+// As often as Tasklist reloads its list.
+const SLOW_POLL_MILLIS = 10000;
 
 let followed = null;
 
 const parameters = () => new URLSearchParams(location.hash.split('?')[1]);
+
+const countQuestions = () => fetchBar().then(showOpenQuestions, error => console.error(error));
+
+setInterval(countQuestions, SLOW_POLL_MILLIS);
 
 function selectTask(task) {
   const query = parameters();
@@ -21,16 +32,15 @@ function selectTask(task) {
   location.hash = `#/?${query}`;
   // Tasklist would reload its list only after ten seconds.
   window.angular?.element(document.body).injector()?.get('$rootScope').$broadcast('refresh');
+  countQuestions();
 }
 
-// What a person must know after a run stays on the screen until they close it, even if they go on to another run.
-function showWarnings(cautions) {
-  const texts = cautions.filter(({ kind, clearedAt }) => kind === 'WARNING' && !clearedAt).map(({ text }) => text);
-  if (texts.length > 0) {
-    const box = element('div', { class: 'run-warning', role: 'alert' }, ...texts.map(text => element('p', { text })),
-      element('button', { type: 'button', class: 'btn btn-default', text: 'Close', onclick: () => box.remove() }));
-    document.body.append(box);
-  }
+// The dialog that confirms an abort stays on the run's page, and so does its button.
+function topOf(page) {
+  page.getElementById('abort')?.remove();
+  const { mayStart, mayCheck } = page.getElementById('run').dataset;
+  return element('div', { id: 'run', 'data-may-start': mayStart, 'data-may-check': mayCheck },
+    ...page.querySelectorAll('#answer, #effects-section, #nodes-section'));
 }
 
 class FollowedRun {
@@ -39,26 +49,44 @@ class FollowedRun {
     this.source = new RunSource(run);
     this.opened = new Set();
     this.shownTask = parameters().get('task');
-    this.text = element('span');
-    this.strip = element('p', { id: 'followed-run', role: 'status' }, this.text, ' ',
-      element('a', { href: this.source.address(), target: '_blank', rel: 'noopener', text: 'Open its page' }));
-    document.body.append(this.strip);
+    this.trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
+    this.link = element('p', {}, element('a', { href: this.source.address(), target: '_blank', rel: 'noopener',
+      text: 'Open the run\u2019s page for its questions, steps, decisions and notes' }));
+    this.host = element('div', { id: 'followed-run', class: 'q-run q-light' }, this.trouble, this.link);
   }
 
+  // Goes on after the end of the run, because the state of its cluster and its cautions still change.
   async poll() {
-    try {
-      const { run, answer, cluster } = await this.source.live({ commands: 0 });
-      setText(this.text, answer.sentence);
-      this.showNext(run.ended ? [] : await fetchJson(this.source.address('questions')));
-      if (run.ended) {
-        showWarnings(cluster.cautions);
-        return;
-      }
-    } catch (error) {
-      setText(this.text, `The run cannot be shown just now: ${error.message}.`);
+    if (followed !== this) {
+      return;
     }
-    if (followed === this) {
-      setTimeout(() => this.poll(), POLL_MILLIS);
+    if (!this.host.isConnected) {
+      document.querySelector('.task-details .no-task')?.before(this.host);
+    }
+    try {
+      const live = await this.source.live({ commands: 0 });
+      this.isSettled = live.run.ended && live.kept !== 'cleaning' && !live.cluster.checking;
+      this.showNext(live.run.ended ? [] : await fetchJson(this.source.address('questions')));
+      await this.showBanner(live);
+      showText(this.trouble, null);
+    } catch (error) {
+      showText(this.trouble, `What is shown may be out of date: ${error.message}. Trying again.`);
+    }
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.poll(), this.isSettled ? SLOW_POLL_MILLIS : POLL_MILLIS);
+  }
+
+  async showBanner(live) {
+    if (!this.banner) {
+      this.banner = topOf(await this.source.page());
+      this.banner.firstChild.after(this.link);
+      this.host.replaceChildren(this.trouble, this.banner);
+    }
+    const checkNow = () => this.source.check(live.run.cluster)
+      .then(() => this.poll(), error => showText(this.trouble, error.message));
+    if (this.host.isConnected) {
+      showAnswer(live, { checkNow });
+      showAges(this.host);
     }
   }
 
@@ -81,7 +109,8 @@ class FollowedRun {
 }
 
 export function followRun(run) {
-  followed?.strip.remove();
+  ['run', 'answer', 'signs'].forEach(name => loadStyle(`runs/${name}.css`));
+  followed?.host.remove();
   followed = new FollowedRun(run);
   if (!document.querySelector('.modal')) {
     selectTask(null);

@@ -2,8 +2,10 @@
 // for others. Shows the stored plan of an approval too. An editor supplies that form, so it may show another plan or none;
 // the shipped form shows the stored plan itself. Tasklist has no plugin point there, so this watches the page.
 
+import { approvalHeadline } from '../../../../../assets/runs/approval.js';
 import { element } from '../../../../../assets/runs/elements.js';
-import { planWithHeading } from '../../../../../assets/runs/plan.js';
+import { planNotChecked, planWithHeading } from '../../../../../assets/runs/plan.js';
+import { supportOffer } from '../../../../../assets/runs/questions.js';
 import { fetchJson, RETRY_MILLIS, RunSource, urlOf } from '../../../../../assets/runs/source.js';
 
 const selectedTask = () => new URLSearchParams(location.hash.split('?')[1]).get('task');
@@ -22,15 +24,18 @@ function whoMayAnswer({ who, whyNot, mayAnswer }) {
 
 function storedPlan({ plan }, live) {
   const caution = 'The form below comes from the runbook. You approve the plan above, whatever the form says.';
-  return plan && !plan.repeatedByForm
-    ? [planWithHeading(plan.view, live, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
-    : [];
+  if (!plan) {
+    return [];
+  }
+  return [element('h2', { class: 'plan-headline', text: approvalHeadline(plan, live) }), ...(plan.repeatedByForm
+    ? [planNotChecked(plan.view, live)]
+    : [planWithHeading(plan.view, live, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))])];
 }
 
 async function fill(panel, task) {
   try {
     const { question, live } = await questionOf(task);
-    panel.replaceChildren(...(question ? [...whoMayAnswer(question), ...storedPlan(question, live)] : []));
+    panel.replaceChildren(...(question ? [...whoMayAnswer(question), ...supportOffer(question), ...storedPlan(question, live)] : []));
   } catch (error) {
     // 404: the task belongs to no run.
     if (error.status !== 404) {

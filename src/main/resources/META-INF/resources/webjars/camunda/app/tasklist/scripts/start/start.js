@@ -1,4 +1,4 @@
-// Preselects the cluster in a start form if the link names one.
+// Lets a person type at once in "Start process", and preselects the cluster in a start form if the link names one.
 
 const clusterName = new URLSearchParams(location.hash.split('?')[1]).get('cluster');
 
@@ -25,3 +25,11 @@ const observer = new MutationObserver(selectCluster);
 if (clusterName) {
   observer.observe(document.body, { childList: true, subtree: true });
 }
+
+// Tasklist focuses the first runbook whenever it has loaded the list, even in the middle of a word.
+document.addEventListener('keydown', ({ key, target, ctrlKey, altKey, metaKey }) => {
+  const isTyping = (key.length === 1 || key === 'Backspace') && !ctrlKey && !altKey && !metaKey;
+  if (isTyping && !target.matches('button')) {
+    document.querySelector('.modal [ng-model="page.searchValue"]')?.focus();
+  }
+});
