@@ -27,7 +27,8 @@ public record Plan(
             String subject,
             String text,
             @Schema(description = "A stable id. Plans of earlier releases lack it.") @Nullable String code,
-@Schema(description = "Whether it is a note about something that could not be checked.") boolean notChecked) {}
+            @Schema(description = "Whether it is a note about something that could not be checked.")
+                    boolean notChecked) {}
 
     public record Step(
             @Schema(description = "Steps that happen together share a number.") @Nullable Integer order,

@@ -20,9 +20,9 @@ public record Question(
         @Schema(description = "What the form shows. Empty if that is only the plan.") List<Part> parts,
         List<Choice> choices,
         List<Field> fields,
-        @Schema(description = "Set if the question approves the plan of the run that asks.") @Nullable
-                String planHash,
-@Schema(description = "When that plan starts once it is approved: 'now', or 'at' and a time.") @Nullable String starts) {
+        @Schema(description = "Set if the question approves the plan of the run that asks.") @Nullable String planHash,
+        @Schema(description = "When that plan starts once it is approved: 'now', or 'at' and a time.") @Nullable
+                String starts) {
 
     public record Part(
             @Schema(allowableValues = {"text", "table", "output"}) String kind,

@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param notChecked whether it is a note about something that could not be checked; a warning stays a warning
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ShownFinding(String severity, String importance, String subject, String text, @Nullable String code, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notChecked) {
+public record ShownFinding(
+        String severity,
+        String importance,
+        String subject,
+        String text,
+        @Nullable String code,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notChecked) {
 
     public static ShownFinding of(Finding finding) {
         boolean notChecked = finding.notChecked() && finding.severity() == FindingSeverity.INFORMS;
@@ -34,6 +40,7 @@ public record ShownFinding(String severity, String importance, String subject, S
     }
 
     ShownFinding abridged() {
-        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text), code, notChecked);
+        return new ShownFinding(
+                severity, importance, Finding.abridged(subject), Finding.abridged(text), code, notChecked);
     }
 }

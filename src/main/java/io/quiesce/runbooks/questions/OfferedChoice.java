@@ -23,6 +23,8 @@ public record OfferedChoice(
 
     /** Adds to the label of an approval when its plan starts. Other choices stay as they are. */
     public OfferedChoice starting(String when) {
-        return value.equals("approve") ? new OfferedChoice(value, label + " and start " + when, cost, force, needsComment, whyNot) : this;
+        return value.equals("approve")
+                ? new OfferedChoice(value, label + " and start " + when, cost, force, needsComment, whyNot)
+                : this;
     }
 }

@@ -29,11 +29,16 @@ public final class PlanAtApproval {
     private final WaitingRuns waiting;
     private final Clock clock;
 
-    PlanAtApproval(ObjectProvider<ProcessEngine> engine, PlanViews views, ShippedFiles shipped, WaitingRuns waiting, Clock clock) {
+    PlanAtApproval(
+            ObjectProvider<ProcessEngine> engine,
+            PlanViews views,
+            ShippedFiles shipped,
+            WaitingRuns waiting,
+            Clock clock) {
         this.engine = engine;
         this.views = views;
-this.waiting = waiting;
-this.clock = clock;
+        this.waiting = waiting;
+        this.clock = clock;
         this.shippedForm = shipped.readForms().texts().getOrDefault("approve-plan.form", "");
     }
 
@@ -54,12 +59,17 @@ this.clock = clock;
 
     private Optional<QuestionPlan> of(TaskEntity task) {
         return runOfApproval(task).flatMap(runId -> views.of(runId)
-                .map(view -> new QuestionPlan(view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
+                .map(view -> new QuestionPlan(
+                        view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
     }
 
     /** A plan that is approved after its time starts at once. */
     private String starts(String runId) {
-        return waiting.of(runId).map(WaitingRun::notBefore).filter(clock.instant()::isBefore).map(time -> "at " + TimeFormat.text(time)).orElse("now");
+        return waiting.of(runId)
+                .map(WaitingRun::notBefore)
+                .filter(clock.instant()::isBefore)
+                .map(time -> "at " + TimeFormat.text(time))
+                .orElse("now");
     }
 
     private boolean formRepeats(TaskEntity task) {

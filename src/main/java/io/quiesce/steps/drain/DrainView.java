@@ -56,7 +56,7 @@ record DrainView(
                 stuck ? "stuck" : "limit",
                 stuck ? "stuck" : pace,
                 trend(progress, rows),
-nodes(rows, latest.left()),
+                nodes(rows, latest.left()),
                 stuck ? "" : forecast,
                 TimeFormat.text(progress.samples().get(0).at()),
                 TimeFormat.text(latest.at()),
@@ -65,8 +65,11 @@ nodes(rows, latest.left()),
 
     /** The rows may be only some of what is left. */
     private static String nodes(List<DrainRow> rows, long left) {
-        List<String> nodes = rows.stream().map(DrainRow::node).distinct().sorted().toList();
-        return nodes.isEmpty() ? "unknown nodes" : Naming.firstFew(nodes, NAMED_NODES) + (rows.size() < left ? ", and perhaps on other nodes" : "");
+        List<String> nodes =
+                rows.stream().map(DrainRow::node).distinct().sorted().toList();
+        return nodes.isEmpty()
+                ? "unknown nodes"
+                : Naming.firstFew(nodes, NAMED_NODES) + (rows.size() < left ? ", and perhaps on other nodes" : "");
     }
 
     private static String trend(DrainProgress progress, List<DrainRow> rows) {

@@ -71,7 +71,9 @@ public record OpenQuestion(
                 asked.whyNot(),
                 asked.title().isEmpty() ? task.name() : asked.title(),
                 Stream.concat(asked.parts().stream(), more.stream()).toList(),
-                asked.choices().stream().map(choice -> plan == null ? choice : choice.starting(plan.starts())).toList(),
+                asked.choices().stream()
+                        .map(choice -> plan == null ? choice : choice.starting(plan.starts()))
+                        .toList(),
                 asked.comment(),
                 asked.fields(),
                 plan);

@@ -44,8 +44,8 @@ final class Situations {
         // an older state says nothing about a cluster that the run has worked on since
         String state = status.latest(cluster)
                 .filter(taken -> !taken.checkedAt().isBefore(task.since()))
-                .map(taken ->
-                        "%s Checked at %s.".formatted(StateWords.duringRun(taken, open), TimeFormat.text(taken.checkedAt())))
+                .map(taken -> "%s Checked at %s."
+                        .formatted(StateWords.duringRun(taken, open), TimeFormat.text(taken.checkedAt())))
                 .orElseGet(() -> NodeWords.presence(seen.all().stream()
                         .filter(node -> node.target().cluster().equals(cluster))
                         .toList()));

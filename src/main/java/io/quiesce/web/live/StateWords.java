@@ -45,9 +45,16 @@ public final class StateWords {
     }
 
     private static boolean repeats(CheckResult problem, List<OpenChange> changes) {
-        List<String> nodes = problem.nodes().stream().map(CheckResult.Item::name).toList();
-        List<String> changed = changes.stream().filter(change -> nodes.contains(change.node())).map(OpenChange::name).toList();
-        return problem.status() == CheckStatus.WARNING && !problem.objects().isEmpty() && !problem.objectsCut() && changed.containsAll(problem.objectNames());
+        List<String> nodes =
+                problem.nodes().stream().map(CheckResult.Item::name).toList();
+        List<String> changed = changes.stream()
+                .filter(change -> nodes.contains(change.node()))
+                .map(OpenChange::name)
+                .toList();
+        return problem.status() == CheckStatus.WARNING
+                && !problem.objects().isEmpty()
+                && !problem.objectsCut()
+                && changed.containsAll(problem.objectNames());
     }
 
     /** Adds the hosts to the sentence of a check that each host answers for itself. */

@@ -49,7 +49,8 @@ final class QuestionBodies {
                                 choice.whyNot()))
                         .toList(),
                 fields(open.fields()),
-                plan == null ? null : plan.view().path("hash").asText(), plan == null ? null : plan.starts());
+                plan == null ? null : plan.view().path("hash").asText(),
+                plan == null ? null : plan.starts());
     }
 
     /** The API knows only three kinds. */

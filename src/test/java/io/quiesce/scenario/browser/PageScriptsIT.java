@@ -302,7 +302,13 @@ class PageScriptsIT {
                 return texts('.ask-what h2, .plan-not-checked > *, .plan-findings :is(.plan-wide, .plan-both)');
                 """;
 
-        assertThat(run(PLAN + script)).isEqualTo(List.of("Stop n2 now?", "Not checked", "pool: <b>Clients</b> are unknown.", "Is up.", "The checks that could be made have passed."));
+        assertThat(run(PLAN + script))
+                .isEqualTo(List.of(
+                        "Stop n2 now?",
+                        "Not checked",
+                        "pool: <b>Clients</b> are unknown.",
+                        "Is up.",
+                        "The checks that could be made have passed."));
     }
 
     @Test
@@ -316,7 +322,8 @@ class PageScriptsIT {
                 return [...ofPlan, ...links()];
                 """;
 
-        assertThat(run(PLAN + script)).isEqualTo(List.of("/runs/r/support-bundle.json", "/runs/child/support-bundle.json"));
+        assertThat(run(PLAN + script))
+                .isEqualTo(List.of("/runs/r/support-bundle.json", "/runs/child/support-bundle.json"));
     }
 
     @Test

@@ -67,9 +67,9 @@ class RunPageIT extends ScenarioIT {
 
         pages.open(port, "/runs/" + run.id());
         pages.sees(By.id("reports"), "Report and logs (zip)");
-pages.sees(By.id("answer"), "Bug report 1");
-pages.sees(By.id("answer"), "Support bundle");
-pages.sees(By.className("q-foot"), "Support bundle");
+        pages.sees(By.id("answer"), "Bug report 1");
+        pages.sees(By.id("answer"), "Support bundle");
+        pages.sees(By.className("q-foot"), "Support bundle");
         pages.openRecord(port, run, directory);
 
         pages.sees(

@@ -116,7 +116,8 @@ final class Tasklist {
                 """
                 const { left, width, top, bottom } = arguments[0].getBoundingClientRect();
                 return [top + 2, bottom - 2].every(y => arguments[0].contains(document.elementFromPoint(left + width / 2, y)));
-                """, page.findElement(By.cssSelector(selector))));
+                """,
+                page.findElement(By.cssSelector(selector))));
     }
 
     /** Opens the list of runbooks, types without a further click, and chooses one. */
@@ -124,7 +125,8 @@ final class Tasklist {
         click(startProcess());
         see(By.cssSelector(".processes a:focus"));
         new Actions(driver).sendKeys(typed).perform();
-        wait.until(page -> page.findElements(By.cssSelector(".processes a")).stream().allMatch(link -> link.getText().contains(typed)));
+        wait.until(page -> page.findElements(By.cssSelector(".processes a")).stream()
+                .allMatch(link -> link.getText().contains(typed)));
         click(text("a", runbook));
     }
 

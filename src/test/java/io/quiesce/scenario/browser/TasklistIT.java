@@ -120,7 +120,10 @@ class TasklistIT extends ScenarioIT {
     }
 
     private Tasklist onALaptop() {
-        browser.driver().executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
+        browser.driver()
+                .executeCdpCommand(
+                        "Emulation.setDeviceMetricsOverride",
+                        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");
         return tasklist;
@@ -135,30 +138,26 @@ class TasklistIT extends ScenarioIT {
         tasklist.start();
 
         tasklist.opensWithAnswersInSight("Approve plan");
-        Shot.of(browser, "plan");
         screen.reads(By.cssSelector(".ask-what h2"), "Shut down ovs-lab now?");
         screen.sees(By.className("plan-not-checked"), "vpool1, vpool2");
         tasklist.showsWithoutScrolling(".plan-steps li:nth-child(2)");
         tasklist.press("Show all commands");
         screen.sees(By.className("plan-steps"), "shutdown -h now");
         tasklist.showsWithoutScrolling("[data-choice=approve] button");
-        Shot.of(browser, "commands");
         tasklist.press("Approve and start now");
 
         tasklist.opensWithAnswersInSight("Decide on long flush");
         screen.sees(By.className("ask-why"), "They are on ovs-e1.");
-        Shot.of(browser, "flush");
         browser.driver().findElement(By.className("ask-force")).click();
         tasklist.showsWithoutScrolling(".ask-asked form");
-        Shot.of(browser, "force");
         tasklist.giveReason("The electricians cannot wait");
+        tasklist.opensWithAnswersInSight("Confirm force");
         onlyRun("ovs-lab").decide("approver", "Task_ConfirmForce", "confirm");
 
         assertThat(tasklist.warning()).contains("ovs-e1 may hold data");
         tasklist.follows("Support bundle");
         screen.sees(By.cssSelector("#followed-run #next button"), "Restart");
         screen.reads(By.cssSelector(".q-top a[href$='/questions']"), "Questions");
-        Shot.of(browser, "banner");
 
         hosts.mend("ovs-e1", FROZEN);
         tasklist.searchRunbook("vStorage", "Open vStorage: restart environment");
@@ -170,27 +169,31 @@ class TasklistIT extends ScenarioIT {
         tasklist.press("Approve and start now");
 
         tasklist.follows("Environment is back");
-        Shot.of(browser, "back");
         screen.sees(By.cssSelector("#why p:has(.q-status-ok)"), "backend");
         assertThat(browser.driver().findElements(By.className("q-caution"))).isEmpty();
     }
 
     @Test
     void theApprovalOfALaterRunNamesItsTime() {
-        Run run = start("open-vstorage-shutdown", Map.of("cluster", cluster(), "reason", "New UPS", "notBefore", LocalDate.now().plusDays(3) + " 02:00"));
+        Run run = start(
+                "open-vstorage-shutdown",
+                Map.of(
+                        "cluster",
+                        cluster(),
+                        "reason",
+                        "New UPS",
+                        "notBefore",
+                        LocalDate.now().plusDays(3) + " 02:00"));
         Tasklist tasklist = onALaptop();
 
         tasklist.open("Approve plan");
         screen.sees(By.className("plan-headline"), " 02:00");
-        Shot.of(browser, "form0");
         tasklist.choose("Approve");
-        Shot.of(browser, "form");
         tasklist.showsWithoutScrolling(".plan-headline");
 
         screen.open(port, "/runs/" + run.id());
         screen.sees(By.cssSelector(".ask-what h2"), " 02:00");
         screen.sees(By.cssSelector("[data-choice=approve] button"), " 02:00");
-        Shot.of(browser, "later");
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
@@ -202,19 +205,15 @@ class TasklistIT extends ScenarioIT {
         tasklist.select("Cluster", "vx-lab");
         tasklist.select("Node", "vx-2");
         tasklist.fill("Reason", "New HBA");
-        Shot.lab(port).fault("vx-2", "process-holder", Map.of());
         tasklist.start();
 
         try {
             tasklist.opensWithAnswersInSight("Approve plan");
-            Shot.of(browser, "vxplan");
             tasklist.showsWithoutScrolling(".plan-steps li:nth-child(2)");
             onlyRun("vx-lab/vx-2").decide("operator", "Task_ApprovePlan", "approve");
-            Shot.drain(tasklist, browser, port);
 
             tasklist.follows("Node has left cleanly");
             assertThat(tasklist.warning()).contains("close its GAB ports");
-            Shot.of(browser, "left");
         } finally {
             // other tests share this lab
             new LabHosts(port, "vx-lab").reset();

@@ -31,7 +31,11 @@ class SituationsTest {
 
     @Test
     void theStateLeavesOutOnlyAWarningThatTheOpenChangesRepeat() {
-        CheckResult guests = StoppedGuests.of("ovs", List.of(new MachineToStart("n1", "db"), new MachineToStart("n1", "web")), Map.of(), new Remedy("restart", null));
+        CheckResult guests = StoppedGuests.of(
+                "ovs",
+                List.of(new MachineToStart("n1", "db"), new MachineToStart("n1", "web")),
+                Map.of(),
+                new Remedy("restart", null));
         ClusterState state = new ClusterState("ovs", "r1", Instant.EPOCH, List.of(guests));
         OpenChange db = OpenChange.of("n1", "guest", "db", "the virtual machine db is stopped");
         OpenChange web = OpenChange.of("n1", "guest", "web", "the virtual machine web is stopped");

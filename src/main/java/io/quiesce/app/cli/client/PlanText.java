@@ -28,7 +28,10 @@ final class PlanText {
         console.line("Requested by ", plan.startedBy(), plan.reason().isEmpty() ? "." : ": " + plan.reason());
         plan.notes().forEach(console::line);
         List<Plan.Finding> findings = joined(plan.findings());
-        table(findings.stream().filter(Plan.Finding::notChecked).toList(), List.of("Not checked", "Why"), finding -> List.of(Text.warning(finding.subject()), finding.text()));
+        table(
+                findings.stream().filter(Plan.Finding::notChecked).toList(),
+                List.of("Not checked", "Why"),
+                finding -> List.of(Text.warning(finding.subject()), finding.text()));
         table(
                 plan.changes(),
                 List.of("Since the approval", "Where", "What"),
@@ -61,7 +64,11 @@ final class PlanText {
                 List.of(finding.severity(), finding.text()),
                 finding,
                 (one, other) -> new Plan.Finding(
-                        one.severity(), one.subject() + ", " + other.subject(), one.text(), one.code(), one.notChecked())));
+                        one.severity(),
+                        one.subject() + ", " + other.subject(),
+                        one.text(),
+                        one.code(),
+                        one.notChecked())));
         return List.copyOf(rows.values());
     }
 

@@ -74,7 +74,8 @@ final class Bodies {
                 "ada",
                 blocked,
                 List.of(),
-                List.of(new Plan.Finding(blocked ? "blocks" : "needs consent", "racks", "One client is left.", null, false)),
+                List.of(new Plan.Finding(
+                        blocked ? "blocks" : "needs consent", "racks", "One client is left.", null, false)),
                 List.of(clients),
                 List.of(new Plan.Step(1, "db-1", null, "Reboot the host", "change", null)),
                 List.of(),
@@ -100,7 +101,8 @@ final class Bodies {
                         new Choice("approve", "Approve", "", false, false, ""),
                         new Choice("reject", "Reject", "", false, true, "")),
                 List.of(),
-hash, "now");
+                hash,
+                "now");
     }
 
     /** The child run {@code c1} asks. */
@@ -122,7 +124,8 @@ hash, "now");
                         new Choice("skip", "Skip", "", false, true, ""),
                         new Choice("force", "Force", "", true, true, "There is no BMC.")),
                 List.of(new Field("ticket", "textfield", "Ticket", "", true, List.of(), "")),
-                null, null);
+                null,
+                null);
     }
 
     static Question withoutChoices() {
@@ -140,7 +143,8 @@ hash, "now");
                 List.of(),
                 List.of(),
                 List.of(),
-                null, null);
+                null,
+                null);
     }
 
     static ClusterEntry cluster(String state, boolean checking) {

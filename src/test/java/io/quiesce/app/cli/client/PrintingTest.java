@@ -73,7 +73,8 @@ class PrintingTest {
     @Test
     void whatWasNotCheckedStandsAboveTheFindings() {
         ObjectNode plan = (ObjectNode) Json.treeOf(Bodies.plan("h1", false));
-        plan.withArrayProperty("findings").add(Json.treeOf(new Plan.Finding("informs", "pool", "Unknown clients.", null, true)));
+        plan.withArrayProperty("findings")
+                .add(Json.treeOf(new Plan.Finding("informs", "pool", "Unknown clients.", null, true)));
 
         assertThat(printed(console -> new PlanText(console).print(Json.read("a plan", plan, Plan.class))))
                 .containsPattern("(?is)Not checked.*Unknown clients.*One client is left")

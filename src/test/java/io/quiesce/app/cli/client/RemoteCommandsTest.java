@@ -96,7 +96,13 @@ class RemoteCommandsTest {
 
         assertThat(session.exitCode()).isEqualTo(Exit.OK);
         assertThat(session.out())
-                .containsSubsequence("One client is left.", "ledger: on c-1", "Reboot the host", "h1", "Approve this plan and start now?", "Your answer")
+                .containsSubsequence(
+                        "One client is left.",
+                        "ledger: on c-1",
+                        "Reboot the host",
+                        "h1",
+                        "Approve this plan and start now?",
+                        "Your answer")
                 .containsOnlyOnce("Lock cluster")
                 .endsWith("done: It is done.\n");
         assertThat(sent("/runs", "variables/onlyNodes")).containsExactly("db-1");

@@ -162,7 +162,8 @@ class LeaveWordingTest {
                         "Must be fixed first",
                         "vx-1",
                         LeaveCode.LAST_MEMBER.text(),
-                        LeaveCode.LAST_MEMBER.id(), false));
+                        LeaveCode.LAST_MEMBER.id(),
+                        false));
     }
 
     @Test
