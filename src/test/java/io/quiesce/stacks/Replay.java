@@ -17,14 +17,17 @@ import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.Daemons;
 import io.quiesce.stacks.openvstorage.node.FrameworkProbe;
+import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.rabbitmq.Queues;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.report.Versions;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.probes.GroupPrograms;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
@@ -43,12 +46,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
 
 /** Sends the outputs of a support bundle through the probes that asked for them. */
 public final class Replay {
 
     private static final Target NODE = new Target("cluster", "node");
     private static final VPool VPOOL = new VPool("vpool", "/mnt/vpool", "vpool.json");
+
+    private static final Class<?> OPEN_ANSWERS =
+            ClassUtils.resolveClassName(OpenVolumes.class.getPackageName() + ".OpenAnswers", null);
 
     /** An empty stack is that of a cluster that has left the inventory. */
     private static final Set<String> STACKS = Set.of("vxvm", "open-vstorage", "");
@@ -139,13 +146,52 @@ public final class Replay {
                     : Stream.empty();
         }
         try {
-            return TOLERATED
-                    .matcher(String.valueOf(parse(command, command.out())))
+            Object result = parse(command, command.out());
+            List<String> refused = TOLERATED
+                    .matcher(String.valueOf(result))
                     .results()
-                    .map(MatchResult::group);
+                    .map(MatchResult::group)
+                    .toList();
+            Stream<String> failed =
+                    failedSideProbes(result).filter(TOLERATED.asPredicate().negate());
+            return Stream.of(refused.stream(), failed, new Replay(command, command.out()).ignoredSections())
+                    .flatMap(Function.identity());
         } catch (Unreadable unreadable) {
             return Stream.of(unreadable.getMessage());
         }
+    }
+
+    /** These reasons need not come from an {@link Unreadable}. */
+    private static Stream<String> failedSideProbes(Object result) {
+        if (result instanceof Reading.Read<?> read) {
+            return failedSideProbes(read.value());
+        }
+        if (result instanceof Map<?, ?> map) {
+            return map.values().stream().flatMap(Replay::failedSideProbes);
+        }
+        if (result instanceof MemberState state && state.standing() == MemberState.PaxosStanding.UNREADABLE) {
+            return Stream.of("Arakoon " + state.trouble());
+        }
+        if (result instanceof MachineListing listing && listing.nfsClients() instanceof Reading.NotRead<?> failed) {
+            return Stream.of(failed.why());
+        }
+        return result instanceof Member member ? member.unread().stream() : Stream.empty();
+    }
+
+    /** The parsers of these sections return nothing for an unknown form, and keep no reason. */
+    private Stream<String> ignoredSections() {
+        Stream<Section> ignored =
+                switch (command.label()) {
+                    case "node-look", "health-look", "uptime" ->
+                        sections("up").stream()
+                                .filter(up -> NodeProbe.uptime(up).isEmpty());
+                    case "open-volumes" ->
+                        sections("primary").stream().filter(primary -> call(OPEN_ANSWERS, "primary", primary)
+                                .equals(""));
+                    default -> Stream.empty();
+                };
+        return ignored.filter(Section::ok)
+                .map(section -> "the section %s was ignored: %s".formatted(section.name(), section.text()));
     }
 
     /** The commands of the two stacks whose output has reached a parser. */

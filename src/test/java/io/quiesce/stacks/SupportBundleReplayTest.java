@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -79,15 +80,30 @@ class SupportBundleReplayTest {
                 .allMatch(line -> line.contains("new-look") && line.endsWith("has no replay"));
     }
 
-    @Test
-    void aLineThatAProbeOnlyNotesFailsToo() throws IOException {
-        String changed = Files.readString(FOLDER.resolve("lab-openvstorage.json"))
-                .replaceFirst("(@clock 0..\\|)[\\d.]+", "$1teatime");
+    @ParameterizedTest
+    @CsvSource({
+        "openvstorage, clock, 0",
+        "openvstorage, root, 0",
+        "openvstorage, up, 0",
+        "openvstorage, disks, 2",
+        "openvstorage, daemon, 0",
+        "openvstorage, nfs, 0",
+        "openvstorage, nfs, 2",
+        "openvstorage, member, 0",
+        "vxvm, protocol, 0",
+        "vxvm, engine, 0",
+        "vxvm, engine, 1",
+        "vxvm, programs, 0",
+        "vxvm, primary, 0"
+    })
+    void aSectionThatAProbeToleratesFailsToo(String stack, String section, int exit) throws IOException {
+        String changed = Files.readString(FOLDER.resolve("lab-" + stack + ".json"))
+                .replaceFirst("@" + section + " \\d.*?(?=\\\\n@)", "@%s %d\\\\n|time for tea".formatted(section, exit));
 
         assertThat(Replay.refusals(Json.read("the sample", changed, SupportBundle.class)))
                 .singleElement()
                 .asString()
-                .contains("printed 'teatime'");
+                .contains("time for tea");
     }
 
     /** Replaces each word that the mask would take for a name. What the parser reads may differ only by that word. */

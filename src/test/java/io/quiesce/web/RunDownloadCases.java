@@ -26,6 +26,19 @@ import org.junit.jupiter.api.Test;
 interface RunDownloadCases extends TidyUpRuns {
 
     @Test
+    default void givesTheSupportBundleOfARun() {
+        String run = start("because");
+        recordOutput(run, "list", "17 left\n");
+        recordOutput(run, "list", "4 left\n");
+
+        JsonNode bundle = json("aude", "/runs/" + run + "/support-bundle.json");
+
+        assertThat(bundle.at("/runs/0/id").asText()).isEqualTo(run);
+        assertThat(bundle.path("commands").findValuesAsText("out")).containsExactly("17 left\n", "4 left\n");
+        assertThat(bundle.at("/omitted/commands").asInt(-1)).isZero();
+    }
+
+    @Test
     default void givesTheRecordOfARunAsJson() {
         String run = runFullOfMarkup();
 
