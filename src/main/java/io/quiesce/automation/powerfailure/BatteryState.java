@@ -65,6 +65,11 @@ final class BatteryState implements Battery {
     }
 
     @Override
+    public boolean drives(String runId) {
+        return runs.outage(runId).isPresent();
+    }
+
+    @Override
     public boolean goesOn(String runId) {
         return runs.outage(runId).stream()
                 .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())

@@ -15,6 +15,9 @@ public interface Battery {
     /** Whether a power failure is ending this run or its series, to make room for the shutdown. */
     boolean mustYield(String runId);
 
+    /** Whether a power failure is reported for this shutdown or its site, and the power is not back. */
+    boolean drives(String runId);
+
     /** Whether a power failure is reported for this shutdown or its site, and two people have chosen go-on for it. */
     boolean goesOn(String runId);
 

@@ -54,6 +54,14 @@ public final class PlanChanges {
                 .toList();
     }
 
+    /** Returns the changes that these findings may cause, but that need no new approval during a power failure. */
+    public static List<PlanChange> notesOnBattery(List<Finding> now) {
+        return now.stream()
+                .filter(finding -> !finding.countsOnBattery())
+                .map(PlanChanges::changeOf)
+                .toList();
+    }
+
     /** The findings of all checks share their codes. */
     private static boolean isAbout(Finding one, Finding other) {
         return one.subject().equals(other.subject())

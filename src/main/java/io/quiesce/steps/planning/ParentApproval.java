@@ -3,6 +3,7 @@ package io.quiesce.steps.planning;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Surveyed;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.NodeMachine;
@@ -35,6 +36,7 @@ public final class ParentApproval implements StandingApproval {
     private final PlanTypes surveys;
     private final Transcript transcript;
     private final DeployedDiagram diagrams;
+    private final Battery battery;
 
     ParentApproval(
             ChildRuns children,
@@ -42,13 +44,15 @@ public final class ParentApproval implements StandingApproval {
             NodeMachines machines,
             PlanTypes surveys,
             Transcript transcript,
-            DeployedDiagram diagrams) {
+            DeployedDiagram diagrams,
+            Battery battery) {
         this.children = children;
         this.plans = plans;
         this.machines = machines;
         this.surveys = surveys;
         this.transcript = transcript;
         this.diagrams = diagrams;
+        this.battery = battery;
     }
 
     @Override
@@ -99,6 +103,9 @@ public final class ParentApproval implements StandingApproval {
                 now.findings().stream()
                         .filter(finding -> !notedAgain.contains(finding))
                         .toList()));
+        if (battery.drives(child.id())) {
+            changes.removeAll(PlanChanges.notesOnBattery(now.findings()));
+        }
         return changes.stream().distinct().toList();
     }
 

@@ -6,6 +6,7 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.plan.AgreedPlan;
@@ -55,6 +56,7 @@ final class RenewOldPlan implements Step {
     private final RepeatedChecks checks;
     private final PlanCompletion completion;
     private final LateStart lateStart;
+    private final Battery battery;
 
     RenewOldPlan(
             Plans plans,
@@ -63,7 +65,8 @@ final class RenewOldPlan implements Step {
             PlanSettings settings,
             RepeatedChecks checks,
             PlanCompletion completion,
-            LateStart lateStart) {
+            LateStart lateStart,
+            Battery battery) {
         this.plans = plans;
         this.machines = machines;
         this.surveys = surveys;
@@ -71,6 +74,7 @@ final class RenewOldPlan implements Step {
         this.checks = checks;
         this.completion = completion;
         this.lateStart = lateStart;
+        this.battery = battery;
     }
 
     @Override
@@ -162,6 +166,9 @@ final class RenewOldPlan implements Step {
             boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
                     && ReleasedRows.areSame(before.drawn(), now.drawn());
             changes.addAll(rule.apply(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+        }
+        if (battery.drives(runId)) {
+            changes.removeAll(PlanChanges.notesOnBattery(now.findings()));
         }
         String verdict = verdict(
                 agreed,

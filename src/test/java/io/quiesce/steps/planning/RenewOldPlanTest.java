@@ -126,7 +126,8 @@ class RenewOldPlanTest {
                 new PlanSettings(Duration.ofMinutes(15)),
                 any -> {},
                 run -> Optional.empty(),
-                new NoRunWaits());
+                new NoRunWaits(),
+                new OnMains());
         look.run(context);
         approve("olga");
     }

@@ -150,6 +150,41 @@ class NotReadyStoriesIT extends BatteryStory {
         assertThat(warnings(site)).contains(OpenChangeCode.SHUTDOWN_SENT.id());
     }
 
+    /** A plan that release 1.1.0 made lacks these warnings in the same way. */
+    @ParameterizedTest
+    @CsvSource({
+        "ovs, open-vstorage-shutdown, 16, End_EnvironmentIsOff",
+        "campus, site-shutdown, 0, End_SiteIsOff",
+        "campus, site-shutdown, 16, End_SiteIsOff"
+    })
+    void aNoteOnBatteryThatTheApprovedPlanLacksAsksNobody(String name, String runbook, int minutes, String end) {
+        StoryRun run = startOn(name, runbook, Map.of());
+        run.asks(PLAN);
+        time.pass(Duration.ofMinutes(minutes));
+        hosts.ovs.rewriteOutput("ovs-e1", "Persistent: yes", "Persistent: no");
+        hosts.ovs.fault("ovs-e1", Fault.NOT_ROOT);
+        ups.report(name);
+
+        run.approve().endsAt(end);
+
+        assertThat(hosts.ovs.off()).containsExactly("ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
+    }
+
+    @Test
+    void aNoteOnBatteryIsAWarningAgainOnceThePowerIsBack() {
+        hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+        ups.approveInAdvance("cluster=campus");
+        StoryRun site = report("campus");
+        StoryRun.Question failure = runOf(site, "hosts").asks("Task_ResolveFailure");
+        hosts.ovs.rewriteOutput("ovs-e1", "Persistent: yes", "Persistent: no");
+        hosts.apps.fix("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+
+        ups.reportBack("campus");
+        failure.answer("retry");
+
+        assertThat(runOf(site, "ovs").asks(PLAN).shows("planView").toString()).contains("web01 is transient");
+    }
+
     @Test
     void aPlanThatAPersonHasClaimedStays() {
         ups.approveInAdvance("cluster=hosts");

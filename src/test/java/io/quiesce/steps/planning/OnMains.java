@@ -1,0 +1,49 @@
+package io.quiesce.steps.planning;
+
+import io.quiesce.run.lease.Battery;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The power has never failed. */
+final class OnMains implements Battery {
+
+    @Override
+    public Optional<Instant> since(String cluster) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Instant> lastReport(String cluster) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean mustYield(String runId) {
+        return false;
+    }
+
+    @Override
+    public boolean drives(String runId) {
+        return false;
+    }
+
+    @Override
+    public boolean goesOn(String runId) {
+        return false;
+    }
+
+    @Override
+    public boolean leavesOutAbsent(String runId) {
+        return false;
+    }
+
+    @Override
+    public boolean isOutlook(String runId) {
+        return false;
+    }
+
+    @Override
+    public boolean hasDriven(String runId) {
+        return false;
+    }
+}
