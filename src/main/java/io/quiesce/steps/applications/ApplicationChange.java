@@ -129,6 +129,10 @@ public record ApplicationChange(
                         "%s %s: %s".formatted(application.name(), verb.refused, Reading.endingText(exited)));
     }
 
+    String whileAwaited() {
+        return "the %s of %s is not finished".formatted(verb.noun, application.name());
+    }
+
     private Progress pending(SentChange change, FailureReason reason, String ifOverdue) {
         return change.waited().compareTo(timeout()) < 0
                 ? new Progress(State.PENDING)

@@ -11,6 +11,7 @@ import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,19 +23,22 @@ import org.springframework.stereotype.Component;
 @Component
 final class ApplicationRounds {
 
+    private static final String WAIT = "applications";
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
     private final SentChanges changes;
     private final DrainSettings settings;
+    private final Waits waits;
 
-    ApplicationRounds(SentChanges changes, DrainSettings settings) {
+    ApplicationRounds(SentChanges changes, DrainSettings settings, Waits waits) {
         this.changes = changes;
         this.settings = settings;
+        this.waits = waits;
     }
 
     /** The progress on each node after one round. */
-    record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause) {
+    record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause, Waits waits) {
 
         /** Sends the command to the nodes where it is due. */
         Round send() {
@@ -43,13 +47,13 @@ final class ApplicationRounds {
             if (!due.isEmpty()) {
                 after.putAll(change.context().fanOut().over(due, change::send));
             }
-            return new Round(change, after, pause);
+            return new Round(change, after, pause, waits);
         }
 
         Round without(State state) {
             Map<Target, Progress> others = new TreeMap<>(nodes);
             where(state).forEach(others::remove);
-            return new Round(change, others, pause);
+            return new Round(change, others, pause, waits);
         }
 
         List<Target> where(State state) {
@@ -62,6 +66,9 @@ final class ApplicationRounds {
         /** Empty if the change is done everywhere. Nobody is asked about one node while another is still awaited. */
         Optional<Outcome> outcome(String step, String whatSkipMeans) {
             if (!where(State.PENDING).isEmpty()) {
+                Map<Target, String> awaited = new TreeMap<>();
+                where(State.PENDING).forEach(target -> awaited.put(target, change.whileAwaited()));
+                waits.showNodes(change.context(), WAIT, awaited);
                 return Optional.of(Outcome.again(pause));
             }
             Map<Target, String> problems = new TreeMap<>();
@@ -70,6 +77,9 @@ final class ApplicationRounds {
                     problems.put(target, progress.problem());
                 }
             });
+            if (!problems.isEmpty()) {
+                waits.end(change.context(), WAIT);
+            }
             return nodes.values().stream()
                     .filter(progress -> progress.state() != State.DONE)
                     .findFirst()
@@ -84,6 +94,12 @@ final class ApplicationRounds {
         return new Round(
                 change,
                 new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, change::check)),
-                Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+                Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE),
+                waits);
+    }
+
+    /** Call it after the last application. Each round passes the finished ones again, so they cannot end the wait. */
+    void endWait(StepContext context) {
+        waits.end(context, WAIT);
     }
 }

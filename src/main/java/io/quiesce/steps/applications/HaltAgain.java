@@ -79,6 +79,7 @@ public final class HaltAgain {
                 return unfinished;
             }
         }
+        rounds.endWait(context);
         return Optional.empty();
     }
 }

@@ -69,6 +69,7 @@ public final class HaltApplications implements Step {
                 return unfinished.get();
             }
         }
+        rounds.endWait(context);
         records.setDrained(context.runId(), chosen, true);
         return Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));

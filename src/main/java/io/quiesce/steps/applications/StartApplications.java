@@ -88,6 +88,7 @@ public final class StartApplications implements Step {
                 return unfinished.get();
             }
         }
+        rounds.endWait(context);
         return silence(context, chosen)
                 .map(Outcome::failed)
                 .orElseGet(() -> Outcome.done(

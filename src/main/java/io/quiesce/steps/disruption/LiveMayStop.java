@@ -21,6 +21,8 @@ import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.steps.support.StopObstacles;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -35,6 +37,7 @@ final class LiveMayStop implements MayStop {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration MIN_PAUSE = Duration.ofSeconds(3);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final String WAIT = "checks";
     private static final int MAX_NAMED = 5;
     private static final String RETRY_OVERRULES =
             "Retry only once the power is back: a retry goes on even if nobody has reported that.";
@@ -46,6 +49,7 @@ final class LiveMayStop implements MayStop {
     private final DeployedDiagram diagrams;
     private final OpenChangeProbe openChanges;
     private final Battery battery;
+    private final Waits waits;
 
     LiveMayStop(
             List<StackSupport> stacks,
@@ -54,7 +58,8 @@ final class LiveMayStop implements MayStop {
             Plans plans,
             DeployedDiagram diagrams,
             OpenChangeProbe openChanges,
-            Battery battery) {
+            Battery battery,
+            Waits waits) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
@@ -62,6 +67,7 @@ final class LiveMayStop implements MayStop {
         this.diagrams = diagrams;
         this.openChanges = openChanges;
         this.battery = battery;
+        this.waits = waits;
     }
 
     @Override
@@ -79,24 +85,50 @@ final class LiveMayStop implements MayStop {
                     context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too."));
         }
         if (isHeldByBattery(context, nodes)) {
-            return Optional.of(pollOr(context, () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
+            return Optional.of(pollOr(
+                    context,
+                    List.of("The cluster runs on battery"),
+                    () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
         }
-        List<Finding> obstacles = obstacles(context, going, nodes);
-        if (obstacles.isEmpty()) {
+        StopObstacles obstacles = obstacles(context, going, nodes);
+        if (obstacles.findings().isEmpty()) {
+            waits.end(context, WAIT);
             return Optional.empty();
         }
+        return Optional.of(waitOrRefuse(context, step, nodes, obstacles));
+    }
+
+    /** The output of the going nodes does not count, because they may be drained already. */
+    private Outcome waitOrRefuse(StepContext context, String step, List<String> nodes, StopObstacles obstacles) {
         FailureReason reason = javaStack(RunScope.of(context))
-                .map(stack -> stack.failureReasonOf(obstacles))
+                .map(stack -> stack.failureReasonOf(obstacles.findings()))
                 .orElse(CANNOT_SPARE);
-        return Optional.of(
-                pollOr(context, () -> refusal(context, reason, step, nodes, Finding.sentences(obstacles, MAX_NAMED))));
+        String why = Finding.sentences(obstacles.findings(), MAX_NAMED);
+        List<String> unreadable = obstacles.unreadable().entrySet().stream()
+                .filter(node -> !nodes.contains(node.getKey()))
+                .map(node -> why.contains(node.getValue())
+                        ? node.getKey()
+                        : "%s (%s)".formatted(node.getKey(), Finding.abridged(node.getValue())))
+                .sorted()
+                .toList();
+        if (!unreadable.isEmpty() && context.round() >= Waits.RETRIES_IF_UNREADABLE) {
+            String text =
+                    "%s Quiesce cannot read the output of %s.".formatted(why, Naming.firstFew(unreadable, MAX_NAMED));
+            return refusal(context, reason, step, nodes, text);
+        }
+        List<String> awaited = obstacles.findings().stream()
+                .map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
+                .toList();
+        return pollOr(context, awaited, () -> refusal(context, reason, step, nodes, why));
     }
 
     /** Each pause is half as long as the wait so far, since a stack may ask all its nodes. */
-    private static Outcome pollOr(StepContext context, Supplier<Outcome> refusal) {
-        return context.waited().compareTo(PATIENCE) < 0
-                ? Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE))
-                : refusal.get();
+    private Outcome pollOr(StepContext context, List<String> awaited, Supplier<Outcome> refusal) {
+        if (context.waited().compareTo(PATIENCE) >= 0) {
+            return refusal.get();
+        }
+        waits.show(context, WAIT, awaited);
+        return Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE));
     }
 
     private boolean isHeldByBattery(StepContext context, List<String> nodes) {
@@ -131,19 +163,22 @@ final class LiveMayStop implements MayStop {
         return groups.isEmpty() || javaStack(scope).isPresent() ? List.of() : checks.plan(context, groups, found);
     }
 
-    private List<Finding> obstacles(StepContext context, Collection<Target> going, List<String> nodes) {
+    private StopObstacles obstacles(StepContext context, Collection<Target> going, List<String> nodes) {
         RunScope scope = RunScope.of(context);
         List<Finding> patches = openChanges.runningPatches(context, going);
         if (!patches.isEmpty()
                 || DrawnDisruption.isWholeShutdown(diagrams.of(context.runId()).acts(), scope, nodes)) {
-            return patches;
+            return new StopObstacles(patches);
         }
         Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
         return javaStack(scope)
-                .map(stack -> unaccepted(
-                        stack.findObstaclesToStopping(context, going),
-                        approved.map(StoredPlan::findings).orElse(List.of())))
-                .orElseGet(() -> checks.obstacles(context, nodes, approved));
+                .map(stack -> stack.findObstaclesToStopping(context, going))
+                .map(found -> new StopObstacles(
+                        unaccepted(
+                                found.findings(),
+                                approved.map(StoredPlan::findings).orElse(List.of())),
+                        found.unreadable()))
+                .orElseGet(() -> new StopObstacles(checks.obstacles(context, nodes, approved)));
     }
 
     static List<Finding> unaccepted(List<Finding> now, List<Finding> accepted) {
@@ -163,6 +198,7 @@ final class LiveMayStop implements MayStop {
     }
 
     private Outcome refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
+        waits.end(context, WAIT);
         refused.keep(context, nodes);
         String names = Naming.firstFew(nodes, MAX_NAMED);
         return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))

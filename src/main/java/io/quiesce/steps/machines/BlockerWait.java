@@ -11,6 +11,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,9 +33,11 @@ public final class BlockerWait {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     private final DrainSettings settings;
+    private final Waits waits;
 
-    public BlockerWait(DrainSettings settings) {
+    public BlockerWait(DrainSettings settings, Waits waits) {
         this.settings = settings;
+        this.waits = waits;
     }
 
     /**
@@ -61,10 +64,13 @@ public final class BlockerWait {
 
     /** Returns how the step goes on: it polls, and fails once the time is up. Empty if no node is busy. */
     public Optional<Outcome> outcome(StepContext context, String step, Map<Target, String> busy, String skipping) {
+        boolean isWaiting =
+                busy.keySet().stream().anyMatch(target -> context.waited().compareTo(timeout(context, target)) < 0);
+        waits.showNodes(context, "hosts", isWaiting ? busy : Map.of());
         if (busy.isEmpty()) {
             return Optional.empty();
         }
-        if (busy.keySet().stream().anyMatch(target -> context.waited().compareTo(timeout(context, target)) < 0)) {
+        if (isWaiting) {
             return Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
         }
         return Optional.of(Outcome.failed(Failures.onNodes(NODE_BUSY, step, busy, skipping)

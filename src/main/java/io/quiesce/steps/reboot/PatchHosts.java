@@ -34,6 +34,7 @@ import io.quiesce.steps.machines.StackPackages;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ final class PatchHosts implements Step {
     private final Decisions decisions;
     private final SeriesTurn turn;
     private final PatchKill kill;
+    private final Waits waits;
 
     PatchHosts(
             PlanCheck plans,
@@ -81,7 +83,8 @@ final class PatchHosts implements Step {
             StackPackages packages,
             Decisions decisions,
             SeriesTurn turn,
-            PatchKill kill) {
+            PatchKill kill,
+            Waits waits) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
@@ -91,6 +94,7 @@ final class PatchHosts implements Step {
         this.decisions = decisions;
         this.turn = turn;
         this.kill = kill;
+        this.waits = waits;
     }
 
     @Override
@@ -199,7 +203,7 @@ final class PatchHosts implements Step {
     private Optional<Outcome> judge(StepContext context, Map<Target, SentChange> sent) {
         NodeProblems problems = new NodeProblems();
         List<String> outputs = new ArrayList<>();
-        boolean isPending = false;
+        Map<Target, String> pending = new TreeMap<>();
         for (Map.Entry<Target, SentChange> each : sent.entrySet()) {
             Target target = each.getKey();
             SentChange change = each.getValue();
@@ -215,7 +219,7 @@ final class PatchHosts implements Step {
                     outputs.add("%s:\n%s".formatted(target.node(), endOf(exited)));
                 }
             } else if (change.waited().compareTo(timeout) < 0) {
-                isPending = true;
+                pending.put(target, "the patch command has not ended yet");
             } else {
                 problems.add(
                         target,
@@ -224,7 +228,8 @@ final class PatchHosts implements Step {
                                 .formatted(Durations.text(timeout)));
             }
         }
-        return isPending
+        waits.showNodes(context, "patches", pending);
+        return !pending.isEmpty()
                 ? Optional.of(Outcome.again(PAUSE))
                 : problems.outcome(
                         name(),

@@ -37,6 +37,7 @@ import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -85,6 +86,7 @@ final class RebootHosts implements Step {
     private final AfterBoot afterBoot;
     private final SeriesTurn turn;
     private final SentShutdowns shutdowns;
+    private final Waits waits;
 
     RebootHosts(
             PlanCheck plans,
@@ -98,7 +100,8 @@ final class RebootHosts implements Step {
             DrainSettings settings,
             AfterBoot afterBoot,
             SeriesTurn turn,
-            SentShutdowns shutdowns) {
+            SentShutdowns shutdowns,
+            Waits waits) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
@@ -111,6 +114,7 @@ final class RebootHosts implements Step {
         this.afterBoot = afterBoot;
         this.turn = turn;
         this.shutdowns = shutdowns;
+        this.waits = waits;
     }
 
     @Override
@@ -140,7 +144,7 @@ final class RebootHosts implements Step {
         private final Map<Target, NodeReboot> reboots = new TreeMap<>();
         private final NodeProblems problems = new NodeProblems();
         private final Map<Target, String> busy = new TreeMap<>();
-        private boolean isWaiting;
+        private final Map<Target, String> awaited = new TreeMap<>();
 
         Round(StepContext context) {
             this.context = context;
@@ -161,7 +165,8 @@ final class RebootHosts implements Step {
             if (veto.isEmpty()) {
                 request(due);
             }
-            if (isWaiting) {
+            waits.showNodes(context, "reboots", awaited);
+            if (!awaited.isEmpty()) {
                 return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), MIN_PAUSE, MAX_PAUSE)));
             }
             return veto.or(() -> blockers.outcome(context, name(), busy, NOT_REBOOTED))
@@ -301,7 +306,7 @@ final class RebootHosts implements Step {
             if (verdict.next() == RebootVerdict.Next.FAIL) {
                 problems.add(target, verdict.reason(), verdict.problem());
             } else {
-                isWaiting = true;
+                awaited.put(target, verdict.problem());
             }
         }
 

@@ -75,7 +75,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
                             BOOT_NOT_FINISHED,
                             "it is back, but its init system has not finished the boot within %s (%s)"
                                     .formatted(Durations.text(timing.timeout()), progressOf(boot)))
-                    : new RebootVerdict(Next.WAIT);
+                    : waiting("it is still booting (%s)".formatted(progressOf(boot)));
         }
         NodeMachine found = new NodeMachine(reboot.node(), boot.machineId(), boot.name());
         if (!MachineFindings.isSame(found, approved)) {
@@ -99,7 +99,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
     /** For a node that may have run the command, and answers in its old boot. */
     static RebootVerdict stillUp(Timing timing) {
         return timing.waited().compareTo(timing.untilDown()) < 0
-                ? new RebootVerdict(Next.WAIT)
+                ? waiting("it has not gone down yet")
                 : fail(
                         NODE_NOT_DOWN,
                         ("it did not go down within %s, and still answers in its old boot. The reboot is not sent again:"
@@ -113,7 +113,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
                         NODE_NOT_DOWN,
                         "it is still shutting down after %s (%s). A reset would cut that short; a retry waits again"
                                 .formatted(Durations.text(timing.timeout()), progressOf(boot)))
-                : new RebootVerdict(Next.WAIT);
+                : waiting("it is shutting down (%s)".formatted(progressOf(boot)));
     }
 
     private static String progressOf(Boot boot) {
@@ -130,7 +130,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
             case NO_SUCH_NODE -> fail(NO_ANSWER, silent.why());
             case HOST_KEY_CHANGED, HOST_KEY_UNKNOWN ->
                 timing.waited().compareTo(timing.untilDown()) < 0
-                        ? new RebootVerdict(Next.WAIT)
+                        ? waiting("it shows another host key")
                         : fail(
                                 NODE_NOT_UP,
                                 ("since the reboot was sent, it shows another host key (%s). An initramfs does that"
@@ -146,7 +146,11 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
                         NODE_NOT_UP,
                         "it did not come back within %s (%s). Check its console; a retry waits again"
                                 .formatted(Durations.text(timing.timeout()), why))
-                : new RebootVerdict(Next.WAIT);
+                : waiting("it is not back yet");
+    }
+
+    private static RebootVerdict waiting(String why) {
+        return new RebootVerdict(Next.WAIT, NO_EFFECT, why);
     }
 
     static RebootVerdict fail(FailureReason reason, String problem) {

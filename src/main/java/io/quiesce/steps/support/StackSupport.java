@@ -48,11 +48,9 @@ public interface StackSupport {
     /**
      * Answers {@link MayStop} for a cluster of this stack, from fresh probes. The question is about the nodes that
      * remain, so the answer is the same if the going nodes are already drained or down.
-     *
-     * @return what speaks against it. A warning counts unless the approved plan covers it; nothing excuses a block
      */
-    default List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
-        return List.of();
+    default StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
+        return new StopObstacles(List.of());
     }
 
     /** The reason with which a step fails on these obstacles. Users' diagrams may compare its code. */

@@ -2,12 +2,16 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -18,6 +22,7 @@ public final class Waits {
     /** How often a wait polls again before it gives up on unreadable output. */
     public static final int RETRIES_IF_UNREADABLE = 3;
 
+    private static final Duration BRIEF = Duration.ofSeconds(5);
     private static final Duration REFRESH = Duration.ofSeconds(30);
     private static final int MAX_NAMED = 3;
     private static final int MAX_CHARACTERS = 600;
@@ -50,5 +55,18 @@ public final class Waits {
             transcript.recordSample(
                     context.runId(), unit, new Sample(context.now(), obstacles.size(), total, unit, "[]", sentence));
         }
+    }
+
+    /** Like {@link #show}, with a reason for each node. The first seconds of a step leave no trace. */
+    public void showNodes(StepContext context, String unit, Map<Target, String> reasons) {
+        if (reasons.isEmpty() || context.waited().compareTo(BRIEF) >= 0) {
+            List<String> obstacles = new ArrayList<>();
+            new TreeMap<>(reasons).forEach((target, reason) -> obstacles.add(target.node() + ": " + reason));
+            show(context, unit, obstacles);
+        }
+    }
+
+    public void end(StepContext context, String unit) {
+        show(context, unit, List.of());
     }
 }

@@ -16,6 +16,7 @@ import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +39,21 @@ public final class PowerWait {
     private final Reboots reboots;
     private final DrainSettings settings;
     private final SentShutdowns shutdowns;
+    private final Waits waits;
 
     public PowerWait(
             PresenceProbe presenceProbe,
             OwnControllers controllers,
             Reboots reboots,
             DrainSettings settings,
-            SentShutdowns shutdowns) {
+            SentShutdowns shutdowns,
+            Waits waits) {
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.reboots = reboots;
         this.settings = settings;
         this.shutdowns = shutdowns;
+        this.waits = waits;
     }
 
     /**
@@ -73,7 +77,13 @@ public final class PowerWait {
                 up.put(target, sighting);
             }
         });
-        return up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(context, step, up));
+        Optional<Outcome> outcome = up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(context, step, up));
+        Map<Target, String> awaited = new TreeMap<>();
+        if (outcome.orElse(null) instanceof Outcome.Again) {
+            up.forEach((target, sighting) -> awaited.put(target, "it is still " + sighting.state()));
+        }
+        waits.showNodes(context, "nodes", awaited);
+        return outcome;
     }
 
     private Outcome notOffYet(StepContext context, String step, Map<Target, Sighting> up) {

@@ -13,6 +13,7 @@ import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,13 @@ final class WaitUntilHostsAnswer implements Step {
     private final ChosenNodes nodes;
     private final RunValues records;
     private final PowerWait power;
+    private final Waits waits;
 
-    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, PowerWait power) {
+    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, PowerWait power, Waits waits) {
         this.nodes = nodes;
         this.records = records;
         this.power = power;
+        this.waits = waits;
     }
 
     @Override
@@ -53,14 +56,16 @@ final class WaitUntilHostsAnswer implements Step {
         chosen.stream()
                 .filter(target -> !silent.containsKey(target))
                 .forEach(target -> records.mayComeUp(context.runId(), target.node()));
-        if (silent.isEmpty()) {
-            return done;
-        }
         Duration waited = context.waited();
         Duration within = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
                 .orElse(Duration.ofMinutes(15));
-        return waited.compareTo(within) < 0
-                ? Outcome.again(PowerWait.pauseUntilUp(waited))
+        if (!silent.isEmpty() && waited.compareTo(within) < 0) {
+            waits.showNodes(context, "nodes", silent);
+            return Outcome.again(PowerWait.pauseUntilUp(waited));
+        }
+        waits.end(context, "nodes");
+        return silent.isEmpty()
+                ? done
                 : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run goes on without these nodes."));
     }
 }

@@ -47,7 +47,7 @@ class ApplicationStepsTest {
     }
 
     private ApplicationRounds rounds(Duration later) {
-        return new ApplicationRounds(tries.changes(later), run.settings);
+        return new ApplicationRounds(tries.changes(later), run.settings, run.waits);
     }
 
     private StepContext context(String attempt, Duration later) {

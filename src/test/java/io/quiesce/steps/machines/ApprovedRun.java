@@ -37,6 +37,7 @@ import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Clock;
@@ -81,7 +82,8 @@ public final class ApprovedRun {
     public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
     private final OpenChanges changes = new OpenChanges(kept.jdbc(), kept.transcript(), Clock.systemUTC(), inventory);
     public final SentShutdowns shutdowns = new SentShutdowns(changes, fanOut, inventory);
-    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings, shutdowns);
+    public final Waits waits = new Waits(kept.transcript());
+    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings, shutdowns, waits);
     public final PlanCheck plans = plans();
 
     private String lastFailed = "";

@@ -20,14 +20,12 @@ import io.quiesce.steps.applications.HaltAgainFixture;
 import io.quiesce.steps.machines.ApprovedRun;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
-import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -87,8 +85,7 @@ class HostStepsTest {
                         run.kept.transcript(),
                         run.decisions,
                         new EngineHost(folder.resolve("machine-id")),
-                        new BlockerWait(new DrainSettings(
-                                Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1)))),
+                        new BlockerWait(run.settings, run.waits)),
                 HaltAgainFixture.of(run),
                 new SpareNodes());
     }
@@ -163,7 +160,8 @@ class HostStepsTest {
         run.skip(run.fails(switchOn).failure());
 
         assertThat(switchOn.run(run.context(Instant.now()))).isEqualTo(Outcome.done());
-        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, run.power).run(run.context(Instant.now())))
+        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, run.power, run.waits)
+                        .run(run.context(Instant.now())))
                 .isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
         assertThat(run.records.off(ID))
                 .as("hosts that need not be shut down again")

@@ -46,7 +46,8 @@ class PowerWaitTest {
                 List.of(),
                 List.of())));
         PresenceProbe presenceProbe = new PresenceProbe(run.fanOut, withBmcs, (target, presence) -> {});
-        PowerWait power = new PowerWait(presenceProbe, run.controllers, run.reboots, run.settings, run.shutdowns);
+        PowerWait power =
+                new PowerWait(presenceProbe, run.controllers, run.reboots, run.settings, run.shutdowns, run.waits);
         return new WaitUntilHostsAreOff(run.nodes, run.records, power)
                 .run(run.context(Instant.now().minus(waited)));
     }

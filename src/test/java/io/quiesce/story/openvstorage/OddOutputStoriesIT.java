@@ -193,4 +193,19 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
         question.answer("retry");
         run.endsAt("End_EnvironmentIsBack");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(?<=\\|)init", "Stable_master|Slave_steady_state"})
+    void aDisruptionAsksSoonAboutAnotherNodeThatIsUnreadable(String output) {
+        StoryRun run = start(REBOOT, Map.of("node", "ovs-m1"));
+        run.asks("Task_ApprovePlan");
+        hosts.rewriteOutput("ovs-m2", output, "teatime");
+        Instant before = hosts.timeOn("ovs-m1");
+
+        StoryRun.Question question = run.approve().asks("Task_ResolveFailure");
+
+        assertThat(hosts.timeOn("ovs-m1")).isBefore(before.plus(Duration.ofMinutes(1)));
+        assertThat(question.shows("failure").toString()).contains("cannot spare", "teatime");
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
 }

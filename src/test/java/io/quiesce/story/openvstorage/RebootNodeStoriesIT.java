@@ -68,7 +68,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
                         .asText()
                         .replace("Patch and reboot node: ", "")
                         .split("\\W")[0])
-                .containsExactly("stop", "flush", "patch", "reboot", "check", "start", "wait");
+                .containsExactly("stop", "flush", "patch", "shutdown", "check", "start", "wait");
         run.approve().endsAt(BACK);
 
         assertThat(changesWithoutProbes())

@@ -19,6 +19,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,20 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         run.approve().failsAt("Task_HaltOtherApplications").because(StepFailureReason.CANNOT_SPARE);
 
         abandon(run);
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aDisruptionAsksSoonAboutAnotherNodeThatIsUnreadable() {
+        StoryRun run = planned(LEAVE);
+        hosts.rewrite("vb-1", "nodestate", state -> "teatime");
+        Instant before = hosts.timeOn("vb-2");
+
+        StoryRun.Question question =
+                run.approve().failsAt("Task_HaltOtherApplications").because(StepFailureReason.CANNOT_SPARE);
+
+        assertThat(hosts.timeOn("vb-2")).isBefore(before.plusSeconds(60));
+        assertThat(question.shows("failure").toString()).contains("teatime");
         assertThat(hosts.changes()).isEmpty();
     }
 

@@ -14,6 +14,7 @@ import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.ServiceProblems;
 import io.quiesce.stacks.openvstorage.health.SubjectKind;
+import io.quiesce.stacks.openvstorage.node.FrameworkProbe;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
@@ -87,6 +88,25 @@ public record Survey(
     /** Returns the node's machine id; empty if the node reported none. */
     public Optional<String> machineId(Target target) {
         return factsOf(target).flatMap(NodeFacts::machineId);
+    }
+
+    /** Returns one reason for each node with unreadable output. Side probes, which decide nothing, do not count. */
+    public Map<String, String> unreadable() {
+        Map<String, String> reasons = new TreeMap<>();
+        facts().forEach((target, facts) -> facts.arakoonClusters().stream()
+                .flatMap(name -> FrameworkProbe.whyUnreadable(facts, name).stream())
+                .forEach(why -> reasons.put(target.node(), why)));
+        NodeReadings.answers(arakoon).forEach((target, members) -> members.values().stream()
+                .filter(member -> member.standing() == MemberState.PaxosStanding.UNREADABLE)
+                .forEach(member -> reasons.put(target.node(), "Arakoon " + member.trouble())));
+        Stream.of(
+                        NodeReadings.unreadable(rabbit),
+                        NodeReadings.unreadable(arakoon),
+                        NodeReadings.unreadable(machines),
+                        NodeReadings.unreadable(volumes),
+                        NodeReadings.unreadable(nodes))
+                .forEach(probe -> probe.forEach((target, why) -> reasons.put(target.node(), why)));
+        return reasons;
     }
 
     /** How many Arakoon clusters are led from this node. */

@@ -29,6 +29,7 @@ import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackRemains;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
+import io.quiesce.steps.support.StopObstacles;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
+    public StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
         return obstacles.getObject().of(context, going);
     }
 

@@ -2,9 +2,9 @@ package io.quiesce.stacks.vxvm.steps;
 
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
+import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.Failure;
@@ -25,6 +25,7 @@ import io.quiesce.stacks.vxvm.steps.status.CheckMembers;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
+import io.quiesce.steps.support.StopObstacles;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -112,9 +113,16 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public List<Finding> findObstaclesToStopping(StepContext context, Collection<Target> going) {
+    public StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
         List<String> names = going.stream().map(Target::node).toList();
-        return RemainingFindings.obstacles(context.cluster(), names, new ClusterMembers(context).probeAll());
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Map<String, String> unreadable = new TreeMap<>();
+        looks.forEach((node, look) -> {
+            if (look instanceof Reading.NotRead<Member> failed && failed.result() instanceof Exited) {
+                unreadable.put(node, failed.why());
+            }
+        });
+        return new StopObstacles(RemainingFindings.obstacles(context.cluster(), names, looks), unreadable);
     }
 
     /** While the master stays, the plans of the other nodes stay valid, and its role moves only once. */

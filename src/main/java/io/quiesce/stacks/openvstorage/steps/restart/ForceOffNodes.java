@@ -12,6 +12,7 @@ import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +47,13 @@ final class ForceOffNodes implements Step {
     private final Decisions decisions;
     private final PowerCut powerCut;
     private final RestartTimeouts timeouts;
+    private final Waits waits;
 
-    ForceOffNodes(Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts) {
+    ForceOffNodes(Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts, Waits waits) {
         this.decisions = decisions;
         this.powerCut = powerCut;
         this.timeouts = timeouts;
+        this.waits = waits;
     }
 
     @Override
@@ -64,8 +67,10 @@ final class ForceOffNodes implements Step {
         PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, context);
         Duration waited = context.waited();
         if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
+            waits.showNodes(context, "nodes", powered.notYet());
             return Outcome.again(PAUSE);
         }
+        waits.end(context, "nodes");
         Map<Target, String> reasons = new TreeMap<>(powered.byHand());
         reasons.putAll(powered.notYet());
         return reasons.isEmpty()

@@ -17,6 +17,7 @@ import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.support.StopObstacles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,13 +44,18 @@ public final class LiveObstacles {
         this.transcript = transcript;
     }
 
-    public List<Finding> of(StepContext context, Collection<Target> going) {
+    public StopObstacles of(StepContext context, Collection<Target> going) {
         if (going.size() != 1) {
             List<String> nodes = going.stream().map(Target::node).toList();
-            return List.of(Finding.blocks(context.cluster().name(), ServerCode.ONE_AT_A_TIME, nodes));
+            return new StopObstacles(
+                    List.of(Finding.blocks(context.cluster().name(), ServerCode.ONE_AT_A_TIME, nodes)));
         }
         Target server = going.iterator().next();
         Survey survey = probe.survey(context.cluster(), context);
+        return new StopObstacles(findings(context, server, survey), survey.unreadable());
+    }
+
+    private List<Finding> findings(StepContext context, Target server, Survey survey) {
         QuorumVerdict quorum = MasterCount.without(server, survey);
         if (!(plans.requireApprovedOfAnyType(context.runId(), SurveyedShutdown.class)
                 instanceof SurveyedShutdown surveyed)) {

@@ -42,9 +42,6 @@ public record NodeRound(
 
     private static final String CHANGES = "changes";
 
-    /** Most changes take effect sooner, and would only clutter the run's page. */
-    private static final Duration SHOW_WAIT_AFTER = Duration.ofSeconds(5);
-
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
         return new NodeRound(rounds, step, context, node, meaning);
@@ -106,12 +103,6 @@ public record NodeRound(
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
     public Optional<Outcome> unlessItMayStop() {
         Optional<Outcome> answer = rounds.mayStop().ask(context, step, List.of(node));
-        boolean isWaiting = answer.filter(Outcome.Again.class::isInstance).isPresent();
-        rounds.waits()
-                .show(
-                        context,
-                        "checks",
-                        isWaiting ? List.of("The cluster cannot spare " + node.node() + " yet") : List.of());
         return answer.map(no -> no instanceof Outcome.Failed failed
                 ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
                 : no);
@@ -188,9 +179,7 @@ public record NodeRound(
     }
 
     private void showWait(String obstacle) {
-        if (context.waited().compareTo(SHOW_WAIT_AFTER) >= 0) {
-            rounds.waits().show(context, CHANGES, List.of(node.node() + ": " + obstacle.replaceFirst("\\.$", "")));
-        }
+        rounds.waits().showNodes(context, CHANGES, Map.of(node, obstacle.replaceFirst("\\.$", "")));
     }
 
     public void endWait() {
