@@ -319,7 +319,7 @@ export function instanceTitles(instances, spans) {
   return new Map(instances.map(one => {
     const namesakes = instances.filter(each => title(each) === title(one));
     const hasUniqueNodes = nodes(one) !== '' && namesakes.filter(each => nodes(each) === nodes(one)).length === 1;
-    const mark = hasUniqueNodes ? `: ${nodes(one)}` : ` ${namesakes.indexOf(one) + 1}`;
+    const mark = hasUniqueNodes ? `: ${nodes(one)}` : ` (round ${namesakes.indexOf(one) + 1})`;
     return [one.id, title(one) + (namesakes.length > 1 ? mark : '')];
   }));
 }

@@ -67,6 +67,18 @@ class PageScriptsIT {
     }
 
     @Test
+    void saysWhatTheNumberOfARepeatedPhaseMeans() {
+        assertThat(
+                        run(
+                                """
+                        const { instanceTitles } = await import('/assets/runs/diagram.js');
+                        const phase = id => ({ id, nodes: [], runbook: { name: 'Power on masters' } });
+                        return instanceTitles([phase('a'), phase('b')], []).get('b');
+                        """))
+                .isEqualTo("Power on masters (round 2)");
+    }
+
+    @Test
     void countsAndNamesTheNodesOfWhichNothingIsKnownToo() {
         assertThat(
                         run(

@@ -36,9 +36,13 @@ final class Tasklist {
     private final WebDriverWait wait;
 
     Tasklist(RemoteWebDriver driver, int port) {
+        this(driver, port, PATIENCE);
+    }
+
+    Tasklist(RemoteWebDriver driver, int port, Duration patience) {
         this.driver = driver;
         this.url = "http://127.0.0.1:" + port + "/camunda/app/tasklist/";
-        this.wait = new WaitAcrossPages(driver, PATIENCE);
+        this.wait = new WaitAcrossPages(driver, patience);
         wait.ignoreAll(List.of(
                 NoSuchElementException.class,
                 StaleElementReferenceException.class,

@@ -28,7 +28,7 @@ if (clusterName) {
 
 // Tasklist focuses the first runbook whenever it has loaded the list, even in the middle of a word.
 document.addEventListener('keydown', ({ key, target, ctrlKey, altKey, metaKey }) => {
-  const isTyping = (key.length === 1 || key === 'Backspace') && !ctrlKey && !altKey && !metaKey;
+  const isTyping = (key?.length === 1 || key === 'Backspace') && !ctrlKey && !altKey && !metaKey;
   if (isTyping && !target.matches('button')) {
     document.querySelector('.modal [ng-model="page.searchValue"]')?.focus();
   }
