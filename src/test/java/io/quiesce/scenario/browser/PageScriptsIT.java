@@ -67,18 +67,6 @@ class PageScriptsIT {
     }
 
     @Test
-    void saysWhatTheNumberOfARepeatedPhaseMeans() {
-        assertThat(
-                        run(
-                                """
-                        const { instanceTitles } = await import('/assets/runs/diagram.js');
-                        const phase = id => ({ id, nodes: [], runbook: { name: 'Power on masters' } });
-                        return instanceTitles([phase('a'), phase('b')], []).get('b');
-                        """))
-                .isEqualTo("Power on masters (round 2)");
-    }
-
-    @Test
     void countsAndNamesTheNodesOfWhichNothingIsKnownToo() {
         assertThat(
                         run(
@@ -239,10 +227,10 @@ class PageScriptsIT {
                         "Shut down",
                         "Flush volumes: m3",
                         "Flush volumes: m2",
-                        "Flush volumes 3",
-                        "Flush volumes 4",
-                        "Flush volumes 5",
-                        "Flush volumes 6"));
+                        "Flush volumes (round 3)",
+                        "Flush volumes (round 4)",
+                        "Flush volumes (round 5)",
+                        "Flush volumes (round 6)"));
     }
 
     /** Defines {@code ask}, which shows one open question. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -87,10 +88,17 @@ class DownAndBackIT extends SharedRunIT {
 
     @Test
     void eachActIsDoneOnce() {
-        assertThat(hosts.effects())
-                .filteredOn(effect -> !effect.effect().startsWith("service"))
-                .extracting(effect -> effect.node() + " " + effect.effect() + " " + effect.object())
-                .doesNotHaveDuplicates();
+        Map<String, Long> counts = hosts.effects().stream()
+                .filter(effect -> !effect.effect().startsWith("service"))
+                .collect(Collectors.groupingBy(
+                        effect -> effect.node() + " " + effect.effect() + " " + effect.object(),
+                        Collectors.counting()));
+
+        // a node with a guest tests its vPool in the health check, and again just before the guest starts
+        String testWrite = "os-(e1|m2) (file|volume) (made|removed) vpool1/quiesce-.*";
+        assertThat(counts).isNotEmpty().allSatisfy((effect, count) -> assertThat(count)
+                .as(effect)
+                .isEqualTo(effect.matches(testWrite) ? 2 : 1));
         assertThat(hosts.effects("vm destroyed")).isEmpty();
     }
 
