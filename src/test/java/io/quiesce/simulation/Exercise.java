@@ -14,11 +14,28 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
     /** In an exercise of this name, the inventory has hooks. */
     static final String HOOKS = "hooks";
 
-    Exercise(String name, String runbook, Map<String, Object> values) {
+    /** The shutdown is started by a power failure, which is approved in advance with go-on. */
+static final String BATTERY = "battery";
+
+/** Likewise, while a person's plan waits that leaves something out. */
+static final String BATTERY_WITH_DRAFT = "battery-with-draft";
+
+/** Likewise, while a shutdown that was approved for later asks again at its time. */
+static final String BATTERY_WITH_LATE_RUN = "battery-with-late-run";
+
+Exercise(String name, String runbook, Map<String, Object> values) {
         this(name, runbook, values, () -> {});
     }
 
-    boolean isSeries() {
+    Exercise named(String other) {
+return new Exercise(other, runbook, values, arrange);
+}
+
+boolean isOnBattery() {
+return name.startsWith(BATTERY);
+}
+
+boolean isSeries() {
         return runbook.matches(".*-rolling-.*|site-.*");
     }
 }

@@ -12,6 +12,9 @@ final class Moment {
 
     final String run;
 
+/** Whether the power is out. */
+boolean isOnBattery;
+
     private final String purpose;
     private final boolean isWait;
     private final Set<Outage> outages;
@@ -52,7 +55,7 @@ final class Moment {
         boolean isStopped = outages.stream()
                 .anyMatch(outage -> outage.isWorkload() && outage.node().equals(node));
         return switch (aim) {
-            case NODE, PEER, RUN -> isWait || isChange();
+            case NODE, PEER, RUN, BATTERY -> isWait || isChange();
             case STOPPED -> (isWait || isChange()) && isStopped;
             case RUNNING -> (isWait || isChange()) && !isStopped;
             case CHANGE -> isChange();

@@ -1,5 +1,6 @@
 package io.quiesce.simulation;
 
+import io.quiesce.story.Fault;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.steps.support.ApplicationCode;
@@ -69,15 +70,18 @@ final class Person {
     }
 
     void work(Exercise exercise) {
-        if (!start(exercise.runbook(), exercise.values())) {
+        if (exercise.isOnBattery()) {
+leavePlanWaiting(exercise);
+trial.blackout.strike(Blackout.Kind.LASTS);
+} else if (!start(exercise.runbook(), exercise.values())) {
             throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
         }
         for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
             stage.time.runUntil(() -> {
                 trial.blackout.poll();
-                return trial.blackout.isOn() || !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty();
+                return trial.blackout.isUnattended() || !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty();
             });
-            if (trial.blackout.isOn()) {
+            if (trial.blackout.isUnattended()) {
                 stayAway();
                 continue;
             }
@@ -98,15 +102,33 @@ final class Person {
         }
     }
 
-    /** Afterwards the person looks first at the run that the power failure has started. */
+    private void leavePlanWaiting(Exercise exercise) {
+String node = trial.world.model.nodes().get(0);
+if (exercise.name().equals(Exercise.BATTERY_WITH_DRAFT)) {
+boolean isSite = trial.played.subject() == Subject.SITE;
+start(exercise.runbook(), Map.of("leaveOut", isSite ? trial.world.clusterOf(node).name() : node));
+} else if (exercise.name().equals(Exercise.BATTERY_WITH_LATE_RUN)) {
+start(exercise.runbook(), Map.of("notBefore", stage.clock.instant().plusSeconds(600).toString()));
+stage.time.runUntil(() -> !tasks().isEmpty());
+tasks().forEach(this::meet);
+trial.world.fault(node, Fault.CLOCK_SKEW);
+}
+stage.time.runUntil(() -> !tasks().isEmpty());
+}
+
+/** Afterwards the person looks first at the run that the power failure has started. */
     private void stayAway() {
         trial.blackout.rideOut(() -> hasAborted);
-        stage.column("select root_id from power_failure_run order by failed_at, replaced_runs").stream()
+        stage.column("select id from power_failure_run join run on id = root_id order by started_at").stream()
                 .reduce((earlier, later) -> later)
                 .ifPresent(started::push);
     }
 
-    private List<String> tasks() {
+    boolean isAsked() {
+return !tasks().isEmpty();
+}
+
+private List<String> tasks() {
         return stage.column("select id_ from act_ru_task order by create_time_");
     }
 

@@ -85,7 +85,17 @@ final class SiteModel implements Model {
         return partOf(node).staysOn(node);
     }
 
-    private Model partOf(String node) {
+    @Override
+public boolean standsAlone(String node) {
+return partOf(node).standsAlone(node);
+}
+
+@Override
+public boolean hasDataAtStake(String node, Set<String> absent) {
+return partOf(node).hasDataAtStake(node, absent);
+}
+
+private Model partOf(String node) {
         return parts.stream()
                 .filter(part -> part.nodes().contains(node))
                 .findFirst()

@@ -33,6 +33,9 @@ final class Trial {
     final List<Violation> violations = new CopyOnWriteArrayList<>();
     final List<Moment> moments = new ArrayList<>();
 
+/** The names of the disturbances so far. */
+final List<String> struck = new CopyOnWriteArrayList<>();
+
     /** The node that the inventory calls otherwise. No scripted host answers to that name. */
     volatile String renamed = "";
 
@@ -117,12 +120,14 @@ final class Trial {
         String node = active.computeIfAbsent(run, this::nodeOf);
         moments.add(new Moment(moment, purpose, run, node, isWait, world.model.allOutages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
-        blackout.atMoment();
+        moments.get(moments.size() - 1).isOnBattery = blackout.isOn();
+blackout.atMoment();
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
                         .formatted(moment, blow.disturbance().name(), blow.node()));
-                blow.disturbance().action().accept(this, blow.node());
+                struck.add(blow.disturbance().name());
+blow.disturbance().action().accept(this, blow.node());
                 wire.catchUp();
             }
         }
@@ -131,7 +136,7 @@ final class Trial {
     private void changed(String node, String change) {
         tell("%s: %s (%s)".formatted(node, change, step.step()));
         moments.get(moments.size() - 1).changed(node, change);
-        blackout.changed(change);
+        blackout.changed(node, change);
         if (hasHooks
                 && change.matches("(patch|reboot) .*")
                 && !world.clusterOf(node).depooled().contains(node)

@@ -80,7 +80,9 @@ public final class Ups {
         ReflectionTestUtils.invokeMethod(beans.getBean("batteryPoll"), "poll");
     }
 
-    public void startOutlook() {
+    public void restartEngine() {}
+
+public void startOutlook() {
         ReflectionTestUtils.invokeMethod(beans.getBean("outlooks"), "startWhatIsDue");
     }
 }
