@@ -109,4 +109,12 @@ public final class Inventory {
         return clusterOrSite(name)
                 .orElseThrow(() -> new IllegalStateException("the cluster " + name + " is no longer in the inventory"));
     }
+
+    /** Returns the name of a cluster, followed by those of its sites. */
+    public List<String> withSites(String cluster) {
+        Stream<String> sites = sites().stream()
+                .filter(site -> site.clusters().contains(cluster))
+                .map(Site::name);
+        return Stream.concat(Stream.of(cluster), sites).toList();
+    }
 }

@@ -1,13 +1,14 @@
 package io.quiesce.simulation;
 
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import io.quiesce.story.Fault;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Judges what go-on has reached when the battery is empty. The model must know why a node is still on, and the UPS
  * must have been told.
@@ -16,53 +17,64 @@ import io.quiesce.story.Fault;
  */
 record BatteryJudge(Trial trial, Set<String> absent) {
 
-/** These hold up their own host, and those that must go after it. */
-static final Set<String> OF_ONE_HOST = Set.of("foreign-upgrade", "inhibitor", "application-does-not-stop");
+    /** These hold up their own host, and those that must go after it. */
+    static final Set<String> OF_ONE_HOST = Set.of("foreign-upgrade", "inhibitor", "application-does-not-stop");
 
-/** Go-on has to cope with these. After any other, such as a failed command, it may have to ask a person. */
-private static final Pattern COPED_WITH = Pattern.compile("power-.*|.*dies|hangs|hosts-die-one-by-one|engine-restarts|hold|.*-is-lost");
+    /** Go-on has to cope with these. After any other, such as a failed command, it may have to ask a person. */
+    private static final Pattern COPED_WITH =
+            Pattern.compile("power-.*|.*dies|hangs|hosts-die-one-by-one|engine-restarts|hold|.*-is-lost");
 
-/** @param report sends one more report, and returns its answer */
-void atEnd(Supplier<JsonNode> report) {
-World world = trial.world;
-List<String> on = world.model.nodes().stream()
-.filter(node -> world.isUp(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
-.filter(node -> !node.equals(trial.renamed) && !has(node, Fault.NOT_ROOT)).toList();
-if (on.isEmpty()) {
-return;
-}
-boolean asks = trial.person.isAsked();
-JsonNode answer = report.get();
-trial.tell("the battery is empty, with %s on: %s".formatted(on, answer));
-on.stream().filter(node -> !hasCause(node)).forEach(node -> violation("the battery ends with a node on that could be off", node));
-if (asks && !answer.path("state").asText().equals("refused")) {
-violation("a person is asked on battery, and the report is not refused", answer.toString());
-}
-if (on.stream().anyMatch(absent::contains) && !answer.path("repeat").asBoolean()) {
-violation("a node that was left out answers, and the UPS is told to stop", answer.toString());
-}
-}
+    /** @param report sends one more report, and returns its answer */
+    void atEnd(Supplier<JsonNode> report) {
+        World world = trial.world;
+        List<String> on = world.model.nodes().stream()
+                .filter(node -> world.isUp(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
+                .filter(node -> !node.equals(trial.renamed) && !has(node, Fault.NOT_ROOT))
+                .toList();
+        if (on.isEmpty()) {
+            return;
+        }
+        boolean asks = trial.person.isAsked();
+        JsonNode answer = report.get();
+        trial.tell("the battery is empty, with %s on: %s".formatted(on, answer));
+        on.stream()
+                .filter(node -> !hasCause(node))
+                .forEach(node -> violation("the battery ends with a node on that could be off", node));
+        if (asks && !answer.path("state").asText().equals("refused")) {
+            violation("a person is asked on battery, and the report is not refused", answer.toString());
+        }
+        if (on.stream().anyMatch(absent::contains) && !answer.path("repeat").asBoolean()) {
+            violation("a node that was left out answers, and the UPS is told to stop", answer.toString());
+        }
+    }
 
-private boolean hasCause(String node) {
-Model model = trial.world.model;
-boolean isBroken = trial.struck.stream().anyMatch(name -> !COPED_WITH.matcher(name).matches() && !OF_ONE_HOST.contains(name));
-if (isBroken || isHeld(node) || trial.wire.isPatching(node)) {
-return true;
-}
-return !model.standsAlone(node) && (absent.contains(node)
-|| model.hasDataAtStake(node, absent.stream().filter(other -> !has(other, Fault.NOT_ROOT)).collect(Collectors.toSet()))
-|| trial.world.clusterOf(node).nodes().stream().anyMatch(this::isHeld));
-}
+    private boolean hasCause(String node) {
+        Model model = trial.world.model;
+        boolean isBroken = trial.struck.stream()
+                .anyMatch(name -> !COPED_WITH.matcher(name).matches() && !OF_ONE_HOST.contains(name));
+        if (isBroken || isHeld(node) || trial.wire.isPatching(node)) {
+            return true;
+        }
+        return !model.standsAlone(node)
+                && (absent.contains(node)
+                        || model.hasDataAtStake(
+                                node,
+                                absent.stream()
+                                        .filter(other -> !has(other, Fault.NOT_ROOT))
+                                        .collect(Collectors.toSet()))
+                        || trial.world.clusterOf(node).nodes().stream().anyMatch(this::isHeld));
+    }
 
-private boolean isHeld(String node) {
-return Stream.of(Fault.FOREIGN_UPGRADE, Fault.INHIBITOR, Fault.APPLICATION_DOES_NOT_STOP).anyMatch(fault -> has(node, fault));
-}
+    private boolean isHeld(String node) {
+        return Stream.of(Fault.FOREIGN_UPGRADE, Fault.INHIBITOR, Fault.APPLICATION_DOES_NOT_STOP)
+                .anyMatch(fault -> has(node, fault));
+    }
 
-private boolean has(String node, Fault fault) {
-return trial.world.clusterOf(node).has(node, fault);
-}
+    private boolean has(String node, Fault fault) {
+        return trial.world.clusterOf(node).has(node, fault);
+    }
 
-private void violation(String kind, String detail) {
-trial.report(new Violation(kind, detail));
-}
+    private void violation(String kind, String detail) {
+        trial.report(new Violation(kind, detail));
+    }
 }

@@ -1,13 +1,12 @@
 package io.quiesce.simulation;
 
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.time.ZoneOffset;
-import java.util.Deque;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.story.Fault;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +25,11 @@ final class Blackout {
         /** Like {@link #LASTS}, and it fails again once the restart has switched a node on. */
         TWICE,
         /** Like {@link #LASTS}. A patch ends only after its run has had to yield. */
-OUTLASTS_PATCH,
-/** The battery is empty while a run still yields, and Quiesce is back after hours. */
-RUNS_OUT,
-UNAPPROVED }
+        OUTLASTS_PATCH,
+        /** The battery is empty while a run still yields, and Quiesce is back after hours. */
+        RUNS_OUT,
+        UNAPPROVED
+    }
 
     /** Five minutes for a run to yield, and time for the shutdown. */
     private static final Duration BATTERY = Duration.ofMinutes(15);
@@ -38,27 +38,27 @@ UNAPPROVED }
     private static final Duration LAST_MOMENT = Duration.ofMinutes(4);
 
     private static final Duration LONG_PATCH = Duration.ofMinutes(8);
-private static final Duration SHORT_BATTERY = Duration.ofMinutes(2);
-private static final Duration MIN_PAUSE = Duration.ofSeconds(15);
-private static final int POLLS = 3;
+    private static final Duration SHORT_BATTERY = Duration.ofMinutes(2);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(15);
+    private static final int POLLS = 3;
 
     private final Stage stage;
     private final Trial trial;
     private final Set<String> absent = new HashSet<>();
 
     private final Set<String> shutDown = new HashSet<>();
-private Optional<Instant> since = Optional.empty();
+    private Optional<Instant> since = Optional.empty();
     private Kind kind = Kind.UNAPPROVED;
     private boolean hasStruck;
     private boolean isApproved;
     private boolean isRestarting;
-private Optional<Kind> atNextMoment = Optional.empty();
-private final Deque<String> dying = new ArrayDeque<>();
+    private Optional<Kind> atNextMoment = Optional.empty();
+    private final Deque<String> dying = new ArrayDeque<>();
 
-/** When all hosts booted after an empty battery; empty again once somebody is there. */
-private Optional<Instant> bootedAt = Optional.empty();
+    /** When all hosts booted after an empty battery; empty again once somebody is there. */
+    private Optional<Instant> bootedAt = Optional.empty();
 
-private boolean failsAgain;
+    private boolean failsAgain;
 
     Blackout(Stage stage, Trial trial) {
         this.stage = stage;
@@ -70,9 +70,9 @@ private boolean failsAgain;
             return;
         }
         kind = wanted;
-shutDown.clear();
+        shutDown.clear();
         hasStruck = true;
-bootedAt = Optional.empty();
+        bootedAt = Optional.empty();
         since = Optional.of(stage.clock.instant());
         // the end of a run interrupts the thread of the step that calls this
         CompletableFuture.runAsync(() -> {
@@ -96,53 +96,56 @@ bootedAt = Optional.empty();
     }
 
     void strikeInPatch(Kind wanted) {
-trial.wire.arm(Wire.Mishap.STALLS);
-atNextMoment = Optional.of(wanted);
-}
+        trial.wire.arm(Wire.Mishap.STALLS);
+        atNextMoment = Optional.of(wanted);
+    }
 
-/** The battery is empty. Then all hosts boot, Quiesce has only its database, and nobody reports the power back. */
-void runOut(Duration away, boolean again) {
-if (!isOn() || !isApproved) {
-return;
-}
-World world = trial.world;
-world.byOthers(() -> world.model.nodes().forEach(node -> world.clusterOf(node).cutPower(node)));
-trial.wire.catchUp();
-stage.clock.putForward(away);
-world.byOthers(() -> world.model.nodes().forEach(world::rebootOrSwitchOn));
-restartEngine();
-since = Optional.empty();
-bootedAt = Optional.of(stage.clock.instant());
-failsAgain = again;
-trial.tell("the battery has run out, and all hosts have booted");
-}
+    /** The battery is empty. Then all hosts boot, Quiesce has only its database, and nobody reports the power back. */
+    void runOut(Duration away, boolean again) {
+        if (!isOn() || !isApproved) {
+            return;
+        }
+        World world = trial.world;
+        world.byOthers(
+                () -> world.model.nodes().forEach(node -> world.clusterOf(node).cutPower(node)));
+        trial.wire.catchUp();
+        stage.clock.putForward(away);
+        world.byOthers(() -> world.model.nodes().forEach(world::rebootOrSwitchOn));
+        restartEngine();
+        since = Optional.empty();
+        bootedAt = Optional.of(stage.clock.instant());
+        failsAgain = again;
+        trial.tell("the battery has run out, and all hosts have booted");
+    }
 
-void restartEngine() {
-stage.ups.restartEngine();
-}
+    void restartEngine() {
+        stage.ups.restartEngine();
+    }
 
-/** This node dies now, and one more of its cluster before each further step. */
-void killOneByOne(String first) {
-if (isOn()) {
-dying.add(first);
-trial.world.clusterOf(first).nodes().stream().filter(node -> !node.equals(first)).forEach(dying::add);
-killNext();
-}
-}
+    /** This node dies now, and one more of its cluster before each further step. */
+    void killOneByOne(String first) {
+        if (isOn()) {
+            dying.add(first);
+            trial.world.clusterOf(first).nodes().stream()
+                    .filter(node -> !node.equals(first))
+                    .forEach(dying::add);
+            killNext();
+        }
+    }
 
-private void killNext() {
-if (isOn() && !dying.isEmpty()) {
-trial.tell(dying.peek() + " dies");
-trial.world.byOthers(() -> trial.world.kill(dying.remove()));
-trial.wire.catchUp();
-}
-}
+    private void killNext() {
+        if (isOn() && !dying.isEmpty()) {
+            trial.tell(dying.peek() + " dies");
+            trial.world.byOthers(() -> trial.world.kill(dying.remove()));
+            trial.wire.catchUp();
+        }
+    }
 
-boolean isUnattended() {
-return isOn() || bootedAt.isPresent();
-}
+    boolean isUnattended() {
+        return isOn() || bootedAt.isPresent();
+    }
 
-boolean isOn() {
+    boolean isOn() {
         return since.isPresent();
     }
 
@@ -163,25 +166,26 @@ boolean isOn() {
                             || trial.wire.isPatching(node)
                             || node.equals(trial.renamed)
                             || trial.world.clusterOf(node).has(node, Fault.NOT_ROOT))
-                    .filter(node -> !shutDown.contains(node)).forEach(absent::add);
+                    .filter(node -> !shutDown.contains(node))
+                    .forEach(absent::add);
         }
     }
 
     void changed(String node, String change) {
-if (change.startsWith("shutdown ")) {
-shutDown.add(node);
-}
-if (bootedAt.isPresent() && change.matches("(shutdown|halt|vm-shutdown) .*|run (stop|close|take-).*")) {
-trial.report(new Violation("a shutdown on mains that nobody has asked for", change));
-}
+        if (change.startsWith("shutdown ")) {
+            shutDown.add(node);
+        }
+        if (bootedAt.isPresent() && change.matches("(shutdown|halt|vm-shutdown) .*|run (stop|close|take-).*")) {
+            trial.report(new Violation("a shutdown on mains that nobody has asked for", change));
+        }
         isRestarting |= hasStruck && change.startsWith("power-on");
     }
 
     /** Called at each moment, before its disturbances. */
     void atMoment() {
-killNext();
-atNextMoment.ifPresent(this::strike);
-atNextMoment = Optional.empty();
+        killNext();
+        atNextMoment.ifPresent(this::strike);
+        atNextMoment = Optional.empty();
         if (isOn() && kind == Kind.FLICKERS) {
             CompletableFuture.runAsync(this::end).join();
         } else if (!isOn() && kind == Kind.TWICE && isRestarting) {
@@ -199,55 +203,58 @@ atNextMoment = Optional.empty();
 
     /** Lets the battery run down, judges what Quiesce has reached, and brings the power back. */
     void rideOut(BooleanSupplier wasAborted) {
-if (kind == Kind.OUTLASTS_PATCH) {
-passOnBattery(LONG_PATCH);
-trial.wire.finishJobs();
-} else if (kind == Kind.RUNS_OUT) {
-passOnBattery(SHORT_BATTERY);
-runOut(Duration.ofHours(2), false);
-}
-passOnBattery(BATTERY);
-if (isOn()) {
-if (isApproved && !wasAborted.getAsBoolean()) {
-new BatteryJudge(trial, absent).atEnd(() -> stage.ups.report(name()));
-}
-isRestarting = false;
-end();
-}
-bootedAt.ifPresent(this::afterEmptyBattery);
-poll();
-}
+        if (kind == Kind.OUTLASTS_PATCH) {
+            passOnBattery(LONG_PATCH);
+            trial.wire.finishJobs();
+        } else if (kind == Kind.RUNS_OUT) {
+            passOnBattery(SHORT_BATTERY);
+            runOut(Duration.ofHours(2), false);
+        }
+        passOnBattery(BATTERY);
+        if (isOn()) {
+            if (isApproved && !wasAborted.getAsBoolean()) {
+                new BatteryJudge(trial, absent).atEnd(() -> stage.ups.report(name()));
+            }
+            isRestarting = false;
+            end();
+        }
+        bootedAt.ifPresent(this::afterEmptyBattery);
+        poll();
+    }
 
-private void afterEmptyBattery(Instant booted) {
-pass(booted.plus(BATTERY), bootedAt::isPresent);
-stage.column("select comment_text from decision where choice = 'approve' and decided_at > ?", bootedAt.orElse(stage.clock.instant()).atOffset(ZoneOffset.UTC))
-.forEach(comment -> trial.report(new Violation("an approval after the failure is over", comment)));
-bootedAt = Optional.empty();
-if (failsAgain) {
-trial.world.model.nodes().forEach(trial.world::wentDown);
-strike(Kind.LASTS);
-} else {
-trial.person.abort(false);
-}
-}
+    private void afterEmptyBattery(Instant booted) {
+        pass(booted.plus(BATTERY), bootedAt::isPresent);
+        stage.column(
+                        "select comment_text from decision where choice = 'approve' and decided_at > ?",
+                        bootedAt.orElse(stage.clock.instant()).atOffset(ZoneOffset.UTC))
+                .forEach(comment -> trial.report(new Violation("an approval after the failure is over", comment)));
+        bootedAt = Optional.empty();
+        if (failsAgain) {
+            trial.world.model.nodes().forEach(trial.world::wentDown);
+            strike(Kind.LASTS);
+        } else {
+            trial.person.abort(false);
+        }
+    }
 
-private void passOnBattery(Duration sinceFailure) {
-since.ifPresent(failure -> pass(failure.plus(sinceFailure), this::isOn));
-}
+    private void passOnBattery(Duration sinceFailure) {
+        since.ifPresent(failure -> pass(failure.plus(sinceFailure), this::isOn));
+    }
 
-/** The timers of Quiesce go on also while no step waits for a time. */
-private void pass(Instant until, BooleanSupplier lasts) {
-BooleanSupplier isOver = () -> {
-trial.wire.catchUp();
-poll();
-return !lasts.getAsBoolean() || stage.clock.instant().isAfter(until);
-};
-for (Duration pause = MIN_PAUSE; !stage.time.runUntil(isOver); pause = pause.multipliedBy(2)) {
-stage.clock.putForward(Collections.min(List.of(pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
-}
-}
+    /** The timers of Quiesce go on also while no step waits for a time. */
+    private void pass(Instant until, BooleanSupplier lasts) {
+        BooleanSupplier isOver = () -> {
+            trial.wire.catchUp();
+            poll();
+            return !lasts.getAsBoolean() || stage.clock.instant().isAfter(until);
+        };
+        for (Duration pause = MIN_PAUSE; !stage.time.runUntil(isOver); pause = pause.multipliedBy(2)) {
+            stage.clock.putForward(Collections.min(List.of(
+                    pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
+        }
+    }
 
-private void end() {
+    private void end() {
         since = Optional.empty();
         stage.ups.reportBack(name());
         trial.tell("the power is back");

@@ -72,13 +72,13 @@ final class CephModel implements Model {
     }
 
     /** Without two of its servers, PGs are inactive or the monitors have no quorum. */
-@Override
-public boolean hasDataAtStake(String node, Set<String> absent) {
-return ScriptedCeph.SERVERS.stream().filter(absent::contains).count() > 1;
-}
+    @Override
+    public boolean hasDataAtStake(String node, Set<String> absent) {
+        return ScriptedCeph.SERVERS.stream().filter(absent::contains).count() > 1;
+    }
 
-@Override
-public Set<Outage> outages() {
+    @Override
+    public Set<Outage> outages() {
         startedByPatch.removeIf(daemon -> !state.runs(daemon));
         Set<Outage> outages = new HashSet<>();
         state.down(CephState.DAEMONS).stream()

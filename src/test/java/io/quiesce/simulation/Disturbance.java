@@ -1,11 +1,11 @@
 package io.quiesce.simulation;
 
-import java.time.Duration;
-import java.util.Set;
 import io.quiesce.simulation.Wire.Mishap;
 import io.quiesce.story.Fault;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -31,9 +31,9 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
         CHANGE,
         /** Only before a patch. */
         PATCH,
-/** On the node that a shutdown on battery works on. */
-BATTERY
-}
+        /** On the node that a shutdown on battery works on. */
+        BATTERY
+    }
 
     static final Disturbance ABORT = new Disturbance("abort", Aim.NODE, (trial, node) -> trial.person.abort(true));
 
@@ -66,19 +66,35 @@ BATTERY
                     "power-fails-without-root",
                     Aim.RUN,
                     (trial, node) -> trial.blackout.strikeWithoutRoot(trial.world.model.peer(node))),
-            new Disturbance("power-fails-in-long-patch", Aim.PATCH, (trial, node) -> trial.blackout.strikeInPatch(Blackout.Kind.OUTLASTS_PATCH)),
-new Disturbance("power-runs-out-in-patch", Aim.PATCH, (trial, node) -> trial.blackout.strikeInPatch(Blackout.Kind.RUNS_OUT)),
-new Disturbance("power-runs-out-and-fails-again", Aim.BATTERY, (trial, node) -> trial.blackout.runOut(Duration.ofSeconds(30), true)),
-new Disturbance("power-runs-out-for-hours", Aim.BATTERY, (trial, node) -> trial.blackout.runOut(Duration.ofHours(2), false)),
-new Disturbance("hosts-die-one-by-one", Aim.BATTERY, (trial, node) -> trial.blackout.killOneByOne(node)),
-new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
-fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.RUN), fault(Fault.INHIBITOR, Aim.RUN),
-ABORT, ABORT_OF_SERIES);
+            new Disturbance(
+                    "power-fails-in-long-patch",
+                    Aim.PATCH,
+                    (trial, node) -> trial.blackout.strikeInPatch(Blackout.Kind.OUTLASTS_PATCH)),
+            new Disturbance(
+                    "power-runs-out-in-patch",
+                    Aim.PATCH,
+                    (trial, node) -> trial.blackout.strikeInPatch(Blackout.Kind.RUNS_OUT)),
+            new Disturbance(
+                    "power-runs-out-and-fails-again",
+                    Aim.BATTERY,
+                    (trial, node) -> trial.blackout.runOut(Duration.ofSeconds(30), true)),
+            new Disturbance(
+                    "power-runs-out-for-hours",
+                    Aim.BATTERY,
+                    (trial, node) -> trial.blackout.runOut(Duration.ofHours(2), false)),
+            new Disturbance("hosts-die-one-by-one", Aim.BATTERY, (trial, node) -> trial.blackout.killOneByOne(node)),
+            new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
+            fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.RUN),
+            fault(Fault.INHIBITOR, Aim.RUN),
+            ABORT,
+            ABORT_OF_SERIES);
 
-/** Whether the search tries it during a shutdown on battery. A lasting fault is tried only at the first step. */
-boolean isTriedOnBattery(boolean isFirst) {
-return aim == Aim.BATTERY || Set.of("dies", "peer-dies", "hangs").contains(name) || (isFirst && BatteryJudge.OF_ONE_HOST.contains(name));
-}
+    /** Whether the search tries it during a shutdown on battery. A lasting fault is tried only at the first step. */
+    boolean isTriedOnBattery(boolean isFirst) {
+        return aim == Aim.BATTERY
+                || Set.of("dies", "peer-dies", "hangs").contains(name)
+                || (isFirst && BatteryJudge.OF_ONE_HOST.contains(name));
+    }
 
     /** A fault of the scripted hosts, which lasts until the person repairs it. */
     static Disturbance fault(Fault fault, Aim aim) {

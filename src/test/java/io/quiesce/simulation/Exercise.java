@@ -15,27 +15,27 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
     static final String HOOKS = "hooks";
 
     /** The shutdown is started by a power failure, which is approved in advance with go-on. */
-static final String BATTERY = "battery";
+    static final String BATTERY = "battery";
 
-/** Likewise, while a person's plan waits that leaves something out. */
-static final String BATTERY_WITH_DRAFT = "battery-with-draft";
+    /** Likewise, while a person's plan waits that leaves something out. */
+    static final String BATTERY_WITH_DRAFT = "battery-with-draft";
 
-/** Likewise, while a shutdown that was approved for later asks again at its time. */
-static final String BATTERY_WITH_LATE_RUN = "battery-with-late-run";
+    /** Likewise, while a shutdown that was approved for later asks again at its time. */
+    static final String BATTERY_WITH_LATE_RUN = "battery-with-late-run";
 
-Exercise(String name, String runbook, Map<String, Object> values) {
+    Exercise(String name, String runbook, Map<String, Object> values) {
         this(name, runbook, values, () -> {});
     }
 
     Exercise named(String other) {
-return new Exercise(other, runbook, values, arrange);
-}
+        return new Exercise(other, runbook, values, arrange);
+    }
 
-boolean isOnBattery() {
-return name.startsWith(BATTERY);
-}
+    boolean isOnBattery() {
+        return name.startsWith(BATTERY);
+    }
 
-boolean isSeries() {
+    boolean isSeries() {
         return runbook.matches(".*-rolling-.*|site-.*");
     }
 }

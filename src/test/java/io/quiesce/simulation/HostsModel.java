@@ -35,9 +35,9 @@ final class HostsModel implements Model {
         };
         hosts.on("ledger status", (node, line) -> exits(running.contains(node) ? 0 : 3, ""));
         hosts.on("ledger stop", (node, line) -> {
-if (hosts.has(node, Fault.APPLICATION_DOES_NOT_STOP)) {
-return exits(1, "timed out");
-}
+            if (hosts.has(node, Fault.APPLICATION_DOES_NOT_STOP)) {
+                return exits(1, "timed out");
+            }
             running.remove(node);
             return hosts.changed("halt", LEDGER);
         });
@@ -86,12 +86,12 @@ return exits(1, "timed out");
     }
 
     @Override
-public boolean standsAlone(String node) {
-return true;
-}
+    public boolean standsAlone(String node) {
+        return true;
+    }
 
-@Override
-public Set<Outage> outages() {
+    @Override
+    public Set<Outage> outages() {
         return homes.stream()
                 .filter(node -> !running.contains(node))
                 .map(node -> Outage.stopped(node, LEDGER))

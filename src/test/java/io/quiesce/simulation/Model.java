@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
-import java.util.ArrayList;
 import io.quiesce.story.ScriptedCluster;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -48,17 +48,19 @@ interface Model {
     }
 
     /** Also has the reboot of one node with hooks and the power failures, if the stack has a reboot and a shutdown. */
-default List<Exercise> allExercises() {
-List<Exercise> all = new ArrayList<>(exercises());
-for (Exercise each : exercises()) {
-if (each.name().equals("reboot")) {
-all.add(each.named(Exercise.HOOKS));
-} else if (each.name().equals("shutdown")) {
-Stream.of(Exercise.BATTERY, Exercise.BATTERY_WITH_DRAFT, Exercise.BATTERY_WITH_LATE_RUN).map(each::named).forEach(all::add);
-}
-}
-return all;
-}
+    default List<Exercise> allExercises() {
+        List<Exercise> all = new ArrayList<>(exercises());
+        for (Exercise each : exercises()) {
+            if (each.name().equals("reboot")) {
+                all.add(each.named(Exercise.HOOKS));
+            } else if (each.name().equals("shutdown")) {
+                Stream.of(Exercise.BATTERY, Exercise.BATTERY_WITH_DRAFT, Exercise.BATTERY_WITH_LATE_RUN)
+                        .map(each::named)
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
 
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);
@@ -108,16 +110,16 @@ return all;
     }
 
     /** Whether the node can be shut down whatever has become of the others. */
-default boolean standsAlone(String node) {
-return false;
-}
+    default boolean standsAlone(String node) {
+        return false;
+    }
 
-/** Whether the shutdown of this node's cluster has to wait for data, because these nodes have dropped out. */
-default boolean hasDataAtStake(String node, Set<String> absent) {
-return false;
-}
+    /** Whether the shutdown of this node's cluster has to wait for data, because these nodes have dropped out. */
+    default boolean hasDataAtStake(String node, Set<String> absent) {
+        return false;
+    }
 
-/** The stack's own disturbances. Most are a {@link Disturbance#fault}. */
+    /** The stack's own disturbances. Most are a {@link Disturbance#fault}. */
     default List<Disturbance> disturbances() {
         return List.of();
     }

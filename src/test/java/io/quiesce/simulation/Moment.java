@@ -12,8 +12,8 @@ final class Moment {
 
     final String run;
 
-/** Whether the power is out. */
-boolean isOnBattery;
+    /** Whether the power is out. */
+    boolean isOnBattery;
 
     private final String purpose;
     private final boolean isWait;

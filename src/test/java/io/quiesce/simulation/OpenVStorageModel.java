@@ -138,13 +138,13 @@ final class OpenVStorageModel implements Model {
     }
 
     /** Each storage node owns a volume. */
-@Override
-public boolean hasDataAtStake(String node, Set<String> absent) {
-return STORAGE_NODES.stream().anyMatch(absent::contains);
-}
+    @Override
+    public boolean hasDataAtStake(String node, Set<String> absent) {
+        return STORAGE_NODES.stream().anyMatch(absent::contains);
+    }
 
-@Override
-public List<Hazard> againstGuests(String node) {
+    @Override
+    public List<Hazard> againstGuests(String node) {
         return hosts.has(node, Fault.VPOOL_WRITE_FAILS)
                 ? List.of(new Hazard("its vPool takes no writes", node, Excuse.NONE))
                 : List.of();

@@ -1,9 +1,9 @@
 package io.quiesce.simulation;
 
-import io.quiesce.story.Fault;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.steps.support.ApplicationCode;
+import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,9 +71,9 @@ final class Person {
 
     void work(Exercise exercise) {
         if (exercise.isOnBattery()) {
-leavePlanWaiting(exercise);
-trial.blackout.strike(Blackout.Kind.LASTS);
-} else if (!start(exercise.runbook(), exercise.values())) {
+            leavePlanWaiting(exercise);
+            trial.blackout.strike(Blackout.Kind.LASTS);
+        } else if (!start(exercise.runbook(), exercise.values())) {
             throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
         }
         for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
@@ -103,20 +103,24 @@ trial.blackout.strike(Blackout.Kind.LASTS);
     }
 
     private void leavePlanWaiting(Exercise exercise) {
-String node = trial.world.model.nodes().get(0);
-if (exercise.name().equals(Exercise.BATTERY_WITH_DRAFT)) {
-boolean isSite = trial.played.subject() == Subject.SITE;
-start(exercise.runbook(), Map.of("leaveOut", isSite ? trial.world.clusterOf(node).name() : node));
-} else if (exercise.name().equals(Exercise.BATTERY_WITH_LATE_RUN)) {
-start(exercise.runbook(), Map.of("notBefore", stage.clock.instant().plusSeconds(600).toString()));
-stage.time.runUntil(() -> !tasks().isEmpty());
-tasks().forEach(this::meet);
-trial.world.fault(node, Fault.CLOCK_SKEW);
-}
-stage.time.runUntil(() -> !tasks().isEmpty());
-}
+        String node = trial.world.model.nodes().get(0);
+        if (exercise.name().equals(Exercise.BATTERY_WITH_DRAFT)) {
+            boolean isSite = trial.played.subject() == Subject.SITE;
+            start(
+                    exercise.runbook(),
+                    Map.of("leaveOut", isSite ? trial.world.clusterOf(node).name() : node));
+        } else if (exercise.name().equals(Exercise.BATTERY_WITH_LATE_RUN)) {
+            start(
+                    exercise.runbook(),
+                    Map.of("notBefore", stage.clock.instant().plusSeconds(600).toString()));
+            stage.time.runUntil(() -> !tasks().isEmpty());
+            tasks().forEach(this::meet);
+            trial.world.fault(node, Fault.CLOCK_SKEW);
+        }
+        stage.time.runUntil(() -> !tasks().isEmpty());
+    }
 
-/** Afterwards the person looks first at the run that the power failure has started. */
+    /** Afterwards the person looks first at the run that the power failure has started. */
     private void stayAway() {
         trial.blackout.rideOut(() -> hasAborted);
         stage.column("select id from power_failure_run join run on id = root_id order by started_at").stream()
@@ -125,10 +129,10 @@ stage.time.runUntil(() -> !tasks().isEmpty());
     }
 
     boolean isAsked() {
-return !tasks().isEmpty();
-}
+        return !tasks().isEmpty();
+    }
 
-private List<String> tasks() {
+    private List<String> tasks() {
         return stage.column("select id_ from act_ru_task order by create_time_");
     }
 

@@ -61,24 +61,39 @@ final class Search {
         Set<List<Object>> tried = new HashSet<>();
         // a series costs more, so it gets only what the runs for one node have left
         model.allExercises().stream()
-                .filter(exercise -> !exercise.isOnBattery()).sorted(Comparator.comparing(Exercise::isSeries)).forEach(exercise -> everyMoment(subject, model, exercise, tried));
-model.allExercises().stream().filter(Exercise::isOnBattery).forEach(exercise -> onBattery(subject, model, exercise));
-}
+                .filter(exercise -> !exercise.isOnBattery())
+                .sorted(Comparator.comparing(Exercise::isSeries))
+                .forEach(exercise -> everyMoment(subject, model, exercise, tried));
+        model.allExercises().stream()
+                .filter(Exercise::isOnBattery)
+                .forEach(exercise -> onBattery(subject, model, exercise));
+    }
 
-/** Nobody is there to make a move, so each case is played once. */
-private void onBattery(Subject subject, Model model, Exercise exercise) {
-List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments.stream()
-.filter(moment -> moment.isOnBattery && exercise.name().equals(Exercise.BATTERY)).toList();
-List<Moment> landmarks = moments.stream().filter(moment -> beginnings(moments).contains(moment) || moment.name.startsWith("Task_Survey")).toList();
-for (Moment moment : moments) {
-if (landmarks.contains(moment) || (subject != Subject.SITE && moment.suits(Aim.BATTERY))) {
-String node = moment.nodeIn(model);
-Case.disturbances(model).stream().filter(each -> each.isTriedOnBattery(moment == landmarks.get(0)))
-.map(each -> new SingleCase(subject, exercise.name(), moment.name, each.name(), each.aim() == Aim.PEER ? model.peer(node) : node, List.of()))
-.filter(selection).forEach(this::play);
-}
-}
-}
+    /** Nobody is there to make a move, so each case is played once. */
+    private void onBattery(Subject subject, Model model, Exercise exercise) {
+        List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments.stream()
+                .filter(moment -> moment.isOnBattery && exercise.name().equals(Exercise.BATTERY))
+                .toList();
+        List<Moment> landmarks = moments.stream()
+                .filter(moment -> beginnings(moments).contains(moment) || moment.name.startsWith("Task_Survey"))
+                .toList();
+        for (Moment moment : moments) {
+            if (landmarks.contains(moment) || (subject != Subject.SITE && moment.suits(Aim.BATTERY))) {
+                String node = moment.nodeIn(model);
+                Case.disturbances(model).stream()
+                        .filter(each -> each.isTriedOnBattery(moment == landmarks.get(0)))
+                        .map(each -> new SingleCase(
+                                subject,
+                                exercise.name(),
+                                moment.name,
+                                each.name(),
+                                each.aim() == Aim.PEER ? model.peer(node) : node,
+                                List.of()))
+                        .filter(selection)
+                        .forEach(this::play);
+            }
+        }
+    }
 
     private void everyMoment(Subject subject, Model model, Exercise exercise, Set<List<Object>> tried) {
         Map<Object, Integer> visits = new HashMap<>();
@@ -88,7 +103,8 @@ Case.disturbances(model).stream().filter(each -> each.isTriedOnBattery(moment ==
             for (Disturbance disturbance : Case.disturbances(model)) {
                 boolean isPeer = disturbance.aim() == Aim.PEER;
                 String scope = isPerExercise(disturbance, moment, moments) ? exercise.name() : "";
-                if (moment.suits(disturbance.aim()) && disturbance.aim() != Aim.BATTERY
+                if (moment.suits(disturbance.aim())
+                        && disturbance.aim() != Aim.BATTERY
                         && (visit == 1 || (visit == 2 && isPeer && exercise.isSeries()))
                         && (disturbance.aim() != Aim.RUN || isLandmark(moment, moments))
                         && (subject != Subject.SITE

@@ -86,16 +86,16 @@ final class SiteModel implements Model {
     }
 
     @Override
-public boolean standsAlone(String node) {
-return partOf(node).standsAlone(node);
-}
+    public boolean standsAlone(String node) {
+        return partOf(node).standsAlone(node);
+    }
 
-@Override
-public boolean hasDataAtStake(String node, Set<String> absent) {
-return partOf(node).hasDataAtStake(node, absent);
-}
+    @Override
+    public boolean hasDataAtStake(String node, Set<String> absent) {
+        return partOf(node).hasDataAtStake(node, absent);
+    }
 
-private Model partOf(String node) {
+    private Model partOf(String node) {
         return parts.stream()
                 .filter(part -> part.nodes().contains(node))
                 .findFirst()

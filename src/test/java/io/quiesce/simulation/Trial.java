@@ -33,8 +33,8 @@ final class Trial {
     final List<Violation> violations = new CopyOnWriteArrayList<>();
     final List<Moment> moments = new ArrayList<>();
 
-/** The names of the disturbances so far. */
-final List<String> struck = new CopyOnWriteArrayList<>();
+    /** The names of the disturbances so far. */
+    final List<String> struck = new CopyOnWriteArrayList<>();
 
     /** The node that the inventory calls otherwise. No scripted host answers to that name. */
     volatile String renamed = "";
@@ -121,13 +121,13 @@ final List<String> struck = new CopyOnWriteArrayList<>();
         moments.add(new Moment(moment, purpose, run, node, isWait, world.model.allOutages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
         moments.get(moments.size() - 1).isOnBattery = blackout.isOn();
-blackout.atMoment();
+        blackout.atMoment();
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
                         .formatted(moment, blow.disturbance().name(), blow.node()));
                 struck.add(blow.disturbance().name());
-blow.disturbance().action().accept(this, blow.node());
+                blow.disturbance().action().accept(this, blow.node());
                 wire.catchUp();
             }
         }

@@ -50,7 +50,7 @@ public class ScriptedCluster implements CommandRunner {
     private final Map<String, String> swappedBmcs = new HashMap<>();
     private final Set<String> running = new HashSet<>();
     private final Map<String, Instant> upSince = new HashMap<>();
-private final Map<String, Instant> backAt = new HashMap<>();
+    private final Map<String, Instant> backAt = new HashMap<>();
     private final Map<String, Instant> toldToShutDown = new HashMap<>();
     private final Set<String> patched = new HashSet<>();
     private final Set<String> onNewKernel = new HashSet<>();
@@ -63,7 +63,7 @@ private final Map<String, Instant> backAt = new HashMap<>();
         this.clock = clock;
         on("true", (node, line) -> prints(""));
         on("cat /proc/uptime", (node, line) -> describeUptime(node));
-on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
+        on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
         on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));
         on(".*section boot .*", (node, line) -> prints(identity(node)));
         on(
@@ -379,7 +379,7 @@ on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootI
             halfDown.add(node);
         } else {
             boots.merge(node, 1, Integer::sum);
-upSince.put(node, clock.instant());
+            upSince.put(node, clock.instant());
             if (patched.contains(node) && !has(node, Fault.BOOTS_OLD_KERNEL)) {
                 onNewKernel.add(node);
             }
@@ -438,12 +438,15 @@ upSince.put(node, clock.instant());
     }
 
     /** A kernel is up for a while before its host answers, so the time is rounded up. */
-private Exited describeUptime(String node) {
-long hundredths = Duration.between(upSince.getOrDefault(node, Instant.EPOCH), clock.instant()).toMillis() / 10 + 1;
-return prints("%d.%02d 1.00".formatted(hundredths / 100, hundredths % 100));
-}
+    private Exited describeUptime(String node) {
+        long hundredths = Duration.between(upSince.getOrDefault(node, Instant.EPOCH), clock.instant())
+                                .toMillis()
+                        / 10
+                + 1;
+        return prints("%d.%02d 1.00".formatted(hundredths / 100, hundredths % 100));
+    }
 
-private Exited describeBoot(String node) {
+    private Exited describeBoot(String node) {
         String state = has(node, Fault.STOPPING) ? "stopping" : "running";
         boolean hasRebooted = boots.containsKey(node);
         return prints(

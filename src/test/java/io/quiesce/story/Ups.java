@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
+import io.quiesce.steps.machines.HostWatch;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -76,13 +78,20 @@ public final class Ups {
 
     /** Does what the timers do each second. */
     public void poll() {
-        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
-        ReflectionTestUtils.invokeMethod(beans.getBean("batteryPoll"), "poll");
+        Object loop = beans.getBean("batteryLoop");
+        List<String> open = ReflectionTestUtils.invokeMethod(loop, "open");
+        open.forEach(name -> ReflectionTestUtils.invokeMethod(loop, "run", name, false));
     }
 
-    public void restartEngine() {}
+    /** Leaves Quiesce only what its database knows about a power failure. */
+    public void restartEngine() {
+        HostWatch watch = beans.getBean(HostWatch.class);
+        ReflectionTestUtils.setField(watch, "since", beans.getBean(Clock.class).instant());
+        List.of("probed", "requestedBoots")
+                .forEach(memory -> ((Map<?, ?>) ReflectionTestUtils.getField(watch, memory)).clear());
+    }
 
-public void startOutlook() {
+    public void startOutlook() {
         ReflectionTestUtils.invokeMethod(beans.getBean("outlooks"), "startWhatIsDue");
     }
 }

@@ -55,8 +55,7 @@ final class Acceptance {
     static Predicate<Finding> acceptedWithGoOn(
             Set<String> dataWarnings, List<String> dataChecks, List<RecordedCheck> checks) {
         List<Finding> ofDataChecks = checks.stream()
-                .filter(check ->
-                        Stream.of(check.order().command().split("[\\s/]")).anyMatch(dataChecks::contains))
+                .filter(check -> check.runsAnyOf(dataChecks))
                 .flatMap(check -> check.findings().stream())
                 .toList();
         // a plan of an earlier release has no codes, so nobody can tell what its warnings are about

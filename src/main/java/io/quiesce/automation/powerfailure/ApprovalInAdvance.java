@@ -3,17 +3,12 @@ package io.quiesce.automation.powerfailure;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.PlannedChild;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.questions.StandingApproval;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,9 +19,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class ApprovalInAdvance implements StandingApproval {
-
-    /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
-    static final Duration FRESH = Duration.ofMinutes(30);
 
     sealed interface Verdict {}
 
@@ -41,7 +33,8 @@ final class ApprovalInAdvance implements StandingApproval {
     private final OnBehalf onBehalf;
     private final Clock clock;
     private final Acceptance acceptance;
-    private final ChildRuns children;
+    private final BatteryState battery;
+    private final PowerFailureRows failures;
 
     ApprovalInAdvance(
             PowerFailureRuns runs,
@@ -51,7 +44,8 @@ final class ApprovalInAdvance implements StandingApproval {
             OnBehalf onBehalf,
             Clock clock,
             Acceptance acceptance,
-            ChildRuns children) {
+            BatteryState battery,
+            PowerFailureRows failures) {
         this.runs = runs;
         this.approvals = approvals;
         this.leases = leases;
@@ -59,29 +53,31 @@ final class ApprovalInAdvance implements StandingApproval {
         this.onBehalf = onBehalf;
         this.clock = clock;
         this.acceptance = acceptance;
-        this.children = children;
+        this.battery = battery;
+        this.failures = failures;
     }
 
+    /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
     @Override
     public Optional<Grant> covering(String runId) {
+        runs.of(runId).ifPresent(link -> failures.lock(link.cluster()));
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
     }
 
     /** Ignores the age of the report: the first tiers of a site may take longer than it stays fresh. */
     @Override
     public boolean isOfTwoPeople(String runId, String person) {
-        return runs.lockOutage(runId).stream()
+        return battery.driving(runId).stream()
                 .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())
                 .anyMatch(approval -> person.equals(approval.approvedBy()));
     }
 
-    /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
     Verdict judge(String runId) {
-        PowerFailureRuns.Outage outage = runs.lockOutage(runId).orElse(null);
-        if (outage == null) {
-            return new NotCovered("No power failure is reported.");
+        PowerFailure outage = battery.driving(runId).orElse(null);
+        if (outage == null || !battery.isCertain(outage.cluster())) {
+            return new NotCovered("No power failure is reported, or it may be over.");
         }
-        if (outage.reportedAt().plus(FRESH).isBefore(Instant.now(clock)) && !isPlannedLate(runId)) {
+        if (!BatteryPolicy.isFresh(outage, clock.instant()) && !hasBegun(outage)) {
             return new NotCovered("Nobody has reported since %s that the power is away."
                     .formatted(TimeFormat.text(outage.reportedAt())));
         }
@@ -110,12 +106,11 @@ final class ApprovalInAdvance implements StandingApproval {
         return new NotCovered(refusal.orElseThrow());
     }
 
-    /** Its site has begun on a fresh report, and the first tiers may take longer than that stays fresh. */
-    private boolean isPlannedLate(String runId) {
-        return children.of(runId)
-                .map(ChildRun::planned)
-                .filter(PlannedChild.NONE::equals)
-                .isPresent();
+    /** A shutdown that has begun on a fresh report is finished, although that takes longer than it stays fresh. */
+    private boolean hasBegun(PowerFailure failure) {
+        return runs.of(failure).stream()
+                .anyMatch(link ->
+                        plans.of(link.run()).flatMap(StoredPlan::lastAgreed).isPresent());
     }
 
     private static String comment(Approval approval, List<Finding> findings) {

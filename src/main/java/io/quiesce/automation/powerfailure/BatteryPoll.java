@@ -21,10 +21,7 @@ final class BatteryPoll implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(BatteryPoll.class);
 
-    private final YieldingRuns yielding;
-    private final Preemption preemption;
-    private final PowerReports reports;
-    private final WaitingPlans waiting;
+    private final BatteryLoop loop;
     private final Outlooks outlooks;
     private final ApplicationAvailability application;
     private final boolean schedules;
@@ -32,17 +29,11 @@ final class BatteryPoll implements DisposableBean {
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
     BatteryPoll(
-            YieldingRuns yielding,
-            Preemption preemption,
-            PowerReports reports,
-            WaitingPlans waiting,
+            BatteryLoop loop,
             Outlooks outlooks,
             ApplicationAvailability application,
             @Value("${quiesce.schedule.enabled:true}") boolean schedules) {
-        this.yielding = yielding;
-        this.preemption = preemption;
-        this.reports = reports;
-        this.waiting = waiting;
+        this.loop = loop;
         this.outlooks = outlooks;
         this.application = application;
         this.schedules = schedules;
@@ -50,7 +41,9 @@ final class BatteryPoll implements DisposableBean {
 
     @Scheduled(fixedDelay = 1000)
     void scheduleShutdowns() {
-        inBackground("looking after a power failure", this::poll);
+        inBackground("looking for power failures", () -> loop.open()
+                .forEach(name ->
+                        inBackground("looking after the power failure of " + name, () -> loop.run(name, false))));
     }
 
     @Scheduled(fixedDelay = 5000)
@@ -58,17 +51,6 @@ final class BatteryPoll implements DisposableBean {
         if (schedules) {
             inBackground("checking the approvals in advance", outlooks::startWhatIsDue);
         }
-    }
-
-    /** A run is forgotten only after its shutdown has been started, so a crash in between loses nothing. */
-    void poll() {
-        for (YieldingRuns.Yielding each : yielding.all()) {
-            if (preemption.advance(each)) {
-                reports.resume(each);
-                yielding.remove(each.run());
-            }
-        }
-        waiting.renewUnasked();
     }
 
     private void inBackground(String what, Runnable work) {

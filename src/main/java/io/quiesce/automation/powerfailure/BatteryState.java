@@ -1,11 +1,14 @@
 package io.quiesce.automation.powerfailure;
 
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Site;
 import io.quiesce.run.lease.Battery;
+import io.quiesce.steps.machines.HostWatch;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -17,26 +20,26 @@ final class BatteryState implements Battery {
     private final Inventory inventory;
     private final PowerFailureRows failures;
     private final PowerFailureRuns runs;
-    private final YieldingRuns yielding;
     private final Approvals approvals;
     private final OutlookRows outlooks;
     private final Clock clock;
+    private final HostWatch watch;
 
     BatteryState(
             Inventory inventory,
             PowerFailureRows failures,
             PowerFailureRuns runs,
-            YieldingRuns yielding,
             Approvals approvals,
             OutlookRows outlooks,
-            Clock clock) {
+            Clock clock,
+            HostWatch watch) {
         this.inventory = inventory;
         this.failures = failures;
         this.runs = runs;
-        this.yielding = yielding;
         this.approvals = approvals;
         this.outlooks = outlooks;
         this.clock = clock;
+        this.watch = watch;
     }
 
     @Override
@@ -53,26 +56,61 @@ final class BatteryState implements Battery {
     }
 
     private Stream<PowerFailure> failuresOf(String cluster) {
-        Stream<String> sites = inventory.sites().stream()
-                .filter(site -> site.clusters().contains(cluster))
-                .map(Site::name);
-        return Stream.concat(Stream.of(cluster), sites).flatMap(name -> failures.of(name).stream());
+        return inventory.withSites(cluster).stream().flatMap(name -> failures.of(name).stream());
     }
 
     @Override
     public boolean mustYield(String runId) {
-        return yielding.contains(runId);
+        return runs.yields(runId);
     }
 
     @Override
     public boolean drives(String runId) {
-        return runs.outage(runId).isPresent();
+        return driving(runId).isPresent();
+    }
+
+    /** Returns the failure that was reported for this shutdown or its site, unless it is over or in doubt. */
+    Optional<PowerFailure> driving(String runId) {
+        return runs.of(runId)
+                .flatMap(link -> failures.of(link.cluster()).filter(link::belongsTo))
+                .filter(this::lasts);
+    }
+
+    private boolean lasts(PowerFailure failure) {
+        return failure.isOngoing(clock.instant())
+                && !BatteryPolicy.isInDoubt(failure, watch.since(), watch.lastSeen(failure.cluster()));
+    }
+
+    /** Whether the failure lasts. After a restart, this engine knows that only from a new report or from the hosts. */
+    boolean isCertain(String name) {
+        return failures.of(name)
+                .filter(this::lasts)
+                .filter(failure -> failure.reportedAt().isAfter(watch.since())
+                        || !watch.lastSeen(name).isEmpty())
+                .isPresent();
+    }
+
+    @Override
+    public boolean hasLostItsCause(String runId) {
+        return runs.of(runId)
+                .filter(link -> link.isOwn() && !(drives(runId) && isCertain(link.cluster())))
+                .isPresent();
+    }
+
+    @Override
+    public void checkBoots(String runId, List<Target> hosts, CommandRunner runner) {
+        driving(runId)
+                .filter(failure -> BatteryPolicy.isInDoubt(
+                        failure,
+                        watch.since(),
+                        watch.boots(hosts, failure.reportedAt(), runs.bootRequests(failure), runner)))
+                .ifPresent(failures::doubt);
     }
 
     @Override
     public boolean goesOn(String runId) {
-        return runs.outage(runId).stream()
-                .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())
+        return driving(runId).stream()
+                .flatMap(failure -> approvals.of(failure.cluster(), failure.failedAt()).stream())
                 .anyMatch(Approval::goesOn);
     }
 
@@ -92,6 +130,6 @@ final class BatteryState implements Battery {
 
     @Override
     public boolean hasDriven(String runId) {
-        return runs.contains(runId);
+        return runs.of(runId).isPresent();
     }
 }

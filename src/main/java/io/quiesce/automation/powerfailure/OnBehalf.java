@@ -4,9 +4,12 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.questions.StandingApproval.Grant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.camunda.bpm.engine.FormService;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Component;
 
@@ -18,14 +21,16 @@ final class OnBehalf {
 
     private final IdentityService identity;
     private final ClusterRules rules;
+    private final FormService forms;
 
-    OnBehalf(IdentityService identity, ClusterRules rules) {
+    OnBehalf(IdentityService identity, ClusterRules rules, FormService forms) {
         this.identity = identity;
         this.rules = rules;
+        this.forms = forms;
     }
 
-    <T> T of(String person, Supplier<T> act) {
-        return Respondent.named(person, identity).acts(identity, act);
+    void approve(String task, Grant grant) {
+        Respondent.named(grant.person(), identity).acts(identity, () -> submit(task, "approve", grant.comment()));
     }
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
@@ -38,11 +43,14 @@ final class OnBehalf {
         return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE, Starter.IN_ADVANCE)).acts(identity, act);
     }
 
-    void ofOperator(String person, Runnable act) {
-        ofOperator(person, () -> {
-            act.run();
-            return person;
-        });
+    /** Answers a task under the login that has reported the failure. */
+    void answer(String task, String choice, String person, String comment) {
+        ofOperator(person, () -> submit(task, choice, comment));
+    }
+
+    private String submit(String task, String choice, String comment) {
+        forms.submitTaskForm(task, Map.of("decision", choice, "comment", comment));
+        return task;
     }
 
     /** Returns a refusal if the person who approved in advance may no longer answer for the cluster or site. */

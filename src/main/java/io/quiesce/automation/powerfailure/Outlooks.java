@@ -10,7 +10,7 @@ import io.quiesce.run.lease.Leases;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.steps.support.Sighting;
+import io.quiesce.steps.machines.HostWatch;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Outlooks implements ReadOnlyRunOver {
     private final Approvals approvals;
     private final ShutdownRuns shutdowns;
     private final Fates fates;
-    private final NodeProbes probes;
+    private final HostWatch watch;
     private final Leases leases;
     private final ReadOnlyStarts starts;
     private final Alarm alarm;
@@ -46,7 +46,7 @@ public final class Outlooks implements ReadOnlyRunOver {
             Approvals approvals,
             ShutdownRuns shutdowns,
             Fates fates,
-            NodeProbes probes,
+            HostWatch watch,
             Leases leases,
             ReadOnlyStarts starts,
             Alarm alarm,
@@ -56,7 +56,7 @@ public final class Outlooks implements ReadOnlyRunOver {
         this.approvals = approvals;
         this.shutdowns = shutdowns;
         this.fates = fates;
-        this.probes = probes;
+        this.watch = watch;
         this.leases = leases;
         this.starts = starts;
         this.alarm = alarm;
@@ -76,7 +76,7 @@ public final class Outlooks implements ReadOnlyRunOver {
                 .filter(approval -> approval.approvedBy() != null)
                 .forEach(approval -> approval.clusters()
                         .forEach(name -> approved.merge(name, approval, (one, other) -> shutdowns
-                                .approval(name)
+                                .approval(name, clock.instant())
                                 .orElse(other))));
         Map<String, OutlookRows.Row> known =
                 rows.all().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
@@ -113,9 +113,10 @@ public final class Outlooks implements ReadOnlyRunOver {
     }
 
     private void check(String name) {
-        if (!shutdowns.clusters().contains(name) || shutdowns.approval(name).isEmpty()) {
+        if (!shutdowns.clusters().contains(name)
+                || shutdowns.approval(name, clock.instant()).isEmpty()) {
             keep(name, List.of(new Fate(name, Course.waits, "Its approval in advance does not count any more.")));
-        } else if (probes.all(name, Sighting::isProvedOff, Optional.empty(), Starter.QUIESCE)) {
+        } else if (watch.areProvedOff(shutdowns.clustersOf(name), shutdowns.includesBackend(name))) {
             keep(name, List.of(new Fate(name, Course.off, "")));
         } else {
             plan(name);

@@ -1,18 +1,30 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.notifications.Alarm;
+import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
+import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.record.transcript.RefusedAttempts;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.runbooks.questions.PlainQuestion;
+import io.quiesce.runbooks.questions.TaskQuestions;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tells all groups what became of a report about the power. Works in the caller's transaction. */
 @Component
 final class PowerAlarms {
+
+    private static final Logger log = LoggerFactory.getLogger(PowerAlarms.class);
 
     static final String GOES_ON =
             "Quiesce rejects a plan that still waits. A shutdown that was approved goes on: abort it if nobody wants it.";
@@ -22,41 +34,85 @@ final class PowerAlarms {
     private final Alarm alarm;
     private final RefusedAttempts attempts;
     private final Clock clock;
+    private final TaskQuestions forms;
+    private final Transcript transcript;
+    private final TransactionTemplate transaction;
 
-    PowerAlarms(Alarm alarm, RefusedAttempts attempts, Clock clock) {
+    PowerAlarms(
+            Alarm alarm,
+            RefusedAttempts attempts,
+            Clock clock,
+            TaskQuestions forms,
+            Transcript transcript,
+            TransactionTemplate transaction) {
         this.alarm = alarm;
         this.attempts = attempts;
         this.clock = clock;
+        this.forms = forms;
+        this.transcript = transcript;
+        this.transaction = transaction;
     }
 
     void shutdownBegins(String run, String cluster) {
         alarm.raise(run, run, cluster, "The power fails. Quiesce makes a plan to shut the cluster down", "");
     }
 
-    void shutdownIsOnItsWay(String run, String cluster) {
-        String id = run + "-" + Instant.now(clock).toEpochMilli();
-        alarm.raise(id, run, cluster, ON_ITS_WAY, "");
+    void shutdownIsOnItsWay(String run, PowerFailure failure) {
+        alarm.raise(run + "-" + failure.reportedAt().toEpochMilli(), run, failure.cluster(), ON_ITS_WAY, "");
     }
 
-    void siteIsOnItsWay(String run, PowerReport report) {
-        alarm.raise(hourlyKey(report, run), run, report.cluster(), ON_ITS_WAY, "");
+    /** Is raised again after a new report, because the people alerted an hour ago may have gone home. */
+    void shutdownAsks(Situation.Question question, PowerFailure failure) {
+        OpenTask task = question.task();
+        String sentence = forms.of(task.id(), "", List.of())
+                .map(form ->
+                        PlainQuestion.of(question.cluster(), task.name(), form).sentence())
+                .orElse(task.name());
+        if (task.isPlan()) {
+            transcript.note(task.run(), "The plan is not approved in advance. " + question.cause());
+        }
+        String key = task.id() + "-" + failure.reportedAt().toEpochMilli();
+        String what = "The power fails, and the shutdown needs an answer: " + sentence;
+        alarm.raise(key, task.run(), failure.cluster(), what, task.isPlan() ? question.cause() : "");
     }
 
-    void shutdownCannotBegin(PowerReport report, String why) {
-        String cluster = report.cluster();
-        if (alarm.raise(hourlyKey(report, why), "", cluster, "The power fails, and the shutdown cannot begin", why)) {
-            String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
-            attempts.keep(Optional.empty(), cluster, report.person(), sentence, sentence);
+    /** Says nothing after the end of a shutdown, when hosts are expected to boot. */
+    void failureIsInDoubt(String run, PowerFailure failure, boolean hasEnded) {
+        String why = BatteryPolicy.IN_DOUBT + " Nothing more is approved without a person or a new report.";
+        if (!run.isEmpty()) {
+            transcript.note(run, why);
+        }
+        if (!run.isEmpty() || !hasEnded) {
+            alarm.raise(hourlyKey(failure, why), run, failure.cluster(), "The power failure may be over", why);
         }
     }
 
-    /** Opens no alarm, since the failure is over or in a person's hands. */
-    void reportIsIgnored(PowerReport report, String run, String why) {
-        alarm.inform(hourlyKey(report, why), run, report.cluster(), "A report of a power failure was ignored", why);
+    /** Passes on an answer that no run tells about. Has a transaction of its own. */
+    void answered(PowerFailure failure, PowerReportOutcome outcome, boolean isOfSite) {
+        String cluster = failure.cluster();
+        String why = outcome.text();
+        String key = hourlyKey(failure, isOfSite ? outcome.run() : why);
+        try {
+            transaction.executeWithoutResult(status -> {
+                if (outcome.state() == ReportState.ignored) {
+                    alarm.inform(key, outcome.run(), cluster, "A report of a power failure was ignored", why);
+                } else if (isOfSite) {
+                    alarm.raise(key, outcome.run(), cluster, ON_ITS_WAY, "");
+                } else if (outcome.state() == ReportState.refused
+                        && outcome.run().isEmpty()
+                        && alarm.raise(key, "", cluster, "The power fails, and the shutdown cannot begin", why)) {
+                    String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
+                    log.error("the power fails for {}", sentence);
+                    attempts.keep(Optional.empty(), cluster, failure.reportedBy(), sentence, sentence);
+                }
+            });
+        } catch (DuplicateKeyException concurrentReport) {
+            log.debug("another report of the same power failure was faster");
+        }
     }
 
     /** During one failure, the same message is sent once per clock hour. */
-    private String hourlyKey(PowerReport report, String why) {
+    private String hourlyKey(PowerFailure report, String why) {
         String subject =
                 report.cluster() + report.failedAt() + why + Instant.now(clock).truncatedTo(ChronoUnit.HOURS);
         return UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();

@@ -7,12 +7,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest power failure of a cluster. Pure.
  *
+ * @param cluster the cluster or site; empty if the report named none
  * @param failedAt when it was first reported
  * @param reportedAt when it was last reported
  * @param refusedAt when the last report was refused for some cluster; null if it was not
  * @param backAt when the power came back; null until that is reported
+ * @param isSettled whether nothing is left to do until the next report
+ * @param version grows with each report and each move
  */
-record PowerFailure(Instant failedAt, Instant reportedAt, @Nullable Instant refusedAt, @Nullable Instant backAt) {
+record PowerFailure(
+        String cluster,
+        String reportedBy,
+        Instant failedAt,
+        Instant reportedAt,
+        @Nullable Instant refusedAt,
+        @Nullable Instant backAt,
+        boolean isInDoubt,
+        boolean isSettled,
+        long version) {
 
     /** A failure counts as over this long after its last report, because no backup battery lasts longer. */
     static final Duration MAX_SILENCE = Duration.ofHours(6);
@@ -22,7 +34,7 @@ record PowerFailure(Instant failedAt, Instant reportedAt, @Nullable Instant refu
 
     private static final Duration RETRY_TOLERANCE = Duration.ofSeconds(5);
 
-    /** Whether a report at this time belongs to this failure, and not to a new one. */
+    /** Whether it is not over. It may be in doubt. */
     boolean isOngoing(Instant now) {
         return backAt == null && now.isBefore(reportedAt.plus(MAX_SILENCE));
     }

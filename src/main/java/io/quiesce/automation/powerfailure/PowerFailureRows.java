@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
@@ -25,65 +26,92 @@ final class PowerFailureRows {
     }
 
     Optional<PowerFailure> of(String cluster) {
-        return jdbc.sql("select * from power_failure where cluster = ?")
-                .param(cluster)
-                .query((row, index) -> new PowerFailure(
-                        row.getObject("failed_at", OffsetDateTime.class).toInstant(),
-                        row.getObject("reported_at", OffsetDateTime.class).toInstant(),
-                        instantOrNull(row, "refused_at"),
-                        instantOrNull(row, "back_at")))
-                .optional();
+        return select("cluster = ?", cluster).optional();
     }
 
-    /** Records a report, and returns the ongoing or new failure that it belongs to. Call it outside a transaction. */
-    PowerFailure report(String cluster) {
-        Instant now = Instant.now(clock);
+    List<PowerFailure> unsettled() {
+        return select("settled = ?", false).list();
+    }
+
+    /** Makes reports and moves wait until the caller's transaction ends. */
+    void lock(String cluster) {
+        select("cluster = ? for update", cluster).list();
+    }
+
+    private JdbcClient.MappedQuerySpec<PowerFailure> select(String condition, Object value) {
+        return jdbc.sql("select * from power_failure where " + condition)
+                .param(value)
+                .query((row, index) -> new PowerFailure(
+                        row.getString("cluster"),
+                        row.getString("reported_by"),
+                        instant(row, "failed_at"),
+                        instant(row, "reported_at"),
+                        instantOrNull(row, "refused_at"),
+                        instantOrNull(row, "back_at"),
+                        row.getBoolean("in_doubt"),
+                        row.getBoolean("settled"),
+                        row.getLong("version")));
+    }
+
+    /** Records a report. It begins a new failure if the last one is over or in doubt. Call it outside a transaction. */
+    void report(String cluster, String person) {
         Optional<PowerFailure> latest = of(cluster);
-        Instant failedAt = latest.filter(failure -> failure.isOngoing(now))
-                .map(PowerFailure::failedAt)
-                .orElse(now);
+        Optional<PowerFailure> same =
+                latest.filter(failure -> failure.isOngoing(clock.instant()) && !failure.isInDoubt());
+        OffsetDateTime now = OffsetDateTime.now(clock);
         String sql = latest.isPresent()
-                ? "update power_failure set failed_at = ?, reported_at = ?, refused_at = null, back_at = null where cluster = ?"
-                : "insert into power_failure (failed_at, reported_at, cluster) values (?, ?, ?)";
+                ? """
+  update power_failure set failed_at = ?, reported_at = ?, reported_by = ?, refused_at = null,
+  back_at = null, in_doubt = false, settled = (settled or ?), version = version + 1 where cluster = ?"""
+                : "insert into power_failure (failed_at, reported_at, reported_by, settled, cluster) values (?, ?, ?, ?, ?)";
         try {
+            // a new failure is stored as settled, so that the report makes its first move, and not a timer
             jdbc.sql(sql)
-                    .params(failedAt.atOffset(ZoneOffset.UTC), now.atOffset(ZoneOffset.UTC), cluster)
+                    .param(same.map(failure -> failure.failedAt().atOffset(ZoneOffset.UTC))
+                            .orElse(now))
+                    .params(now, person, same.isEmpty(), cluster)
                     .update();
         } catch (DuplicateKeyException concurrentReport) {
-            return report(cluster);
+            report(cluster, person);
         }
-        return of(cluster).orElseThrow();
     }
 
-    /** Counts the last report as the first of a new failure, and returns that failure. */
-    PowerFailure renew(String cluster) {
-        jdbc.sql("update power_failure set failed_at = reported_at where cluster = ?")
-                .param(cluster)
-                .update();
-        return of(cluster).orElseThrow();
+    /** Takes the right to make one move. Returns false if a report or another engine has come in between. */
+    boolean claim(PowerFailure failure, boolean settles) {
+        return update("settled = ? where cluster = ? and version = ?", settles, failure.cluster(), failure.version());
+    }
+
+    /** Counts the last report as the first of a new failure. */
+    void renew(String cluster) {
+        update("failed_at = reported_at where cluster = ?", cluster);
+    }
+
+    /** Does nothing if there is a newer report. */
+    void doubt(PowerFailure failure) {
+        update(
+                "in_doubt = true where cluster = ? and reported_at = ?",
+                failure.cluster(),
+                failure.reportedAt().atOffset(ZoneOffset.UTC));
     }
 
     /** Records that a report which named this cluster was refused, for this cluster or another. */
     void refused(String cluster) {
-        stamp("update power_failure set refused_at = ? where cluster = ?", cluster);
+        update("refused_at = ? where cluster = ?", OffsetDateTime.now(clock), cluster);
     }
 
-    void back(String cluster) {
-        stamp("update power_failure set back_at = ? where cluster = ? and back_at is null", cluster);
+    /** Returns false if the power was not out. */
+    boolean back(String cluster, String person) {
+        String change = "back_at = ?, reported_by = ?, settled = false where cluster = ? and back_at is null";
+        return update(change, OffsetDateTime.now(clock), person, cluster);
     }
 
-    /** Whether the power is back. Makes {@link #back} wait until the caller's transaction ends. */
-    boolean lockAndIsBack(String cluster) {
-        return jdbc.sql("select back_at is not null from power_failure where cluster = ? for update")
-                .param(cluster)
-                .query(Boolean.class)
-                .single();
+    private boolean update(String change, Object... values) {
+        String sql = "update power_failure set version = version + 1, " + change;
+        return jdbc.sql(sql).params(values).update() > 0;
     }
 
-    private void stamp(String sql, String cluster) {
-        jdbc.sql(sql)
-                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), cluster)
-                .update();
+    static Instant instant(ResultSet row, String column) throws SQLException {
+        return row.getObject(column, OffsetDateTime.class).toInstant();
     }
 
     static @Nullable Instant instantOrNull(ResultSet row, String column) throws SQLException {

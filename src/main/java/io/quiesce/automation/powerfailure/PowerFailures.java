@@ -1,27 +1,46 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.run.lease.Battery;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Starts a shutdown for each cluster that loses its power. An alarm tells all groups whether the shutdown began. */
 @Component
 public final class PowerFailures {
 
     private final ShutdownRuns shutdowns;
-    private final PowerReports reports;
+    private final BatteryLoop loop;
     private final PowerFailureRows failures;
     private final OnBehalf onBehalf;
+    private final Battery battery;
+    private final PowerAlarms alarms;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
 
-    PowerFailures(ShutdownRuns shutdowns, PowerReports reports, PowerFailureRows failures, OnBehalf onBehalf) {
+    PowerFailures(
+            ShutdownRuns shutdowns,
+            BatteryLoop loop,
+            PowerFailureRows failures,
+            OnBehalf onBehalf,
+            Battery battery,
+            PowerAlarms alarms,
+            TransactionTemplate transaction,
+            Clock clock) {
         this.shutdowns = shutdowns;
-        this.reports = reports;
+        this.loop = loop;
         this.failures = failures;
         this.onBehalf = onBehalf;
+        this.battery = battery;
+        this.alarms = alarms;
+        this.transaction = transaction;
+        this.clock = clock;
     }
 
     /** Returns the clusters and sites that Quiesce can shut down by itself. */
@@ -51,16 +70,17 @@ public final class PowerFailures {
      * @param names the names of the clusters; one that cannot be shut down raises an alarm, and so does an empty list
      * @param person the login that reports the failure
      * @param mayBeEarlierScript whether the script of earlier releases may have sent the report
-     * @param endedWell tests whether a run has ended with its work done
      */
-    public List<PowerReportOutcome> begin(
-            Collection<String> names, String person, boolean mayBeEarlierScript, Predicate<String> endedWell) {
+    public List<PowerReportOutcome> begin(Collection<String> names, String person, boolean mayBeEarlierScript) {
         List<String> clusters = distinct(names);
-        boolean isRetry = mayBeEarlierScript && clusters.stream().allMatch(reports::expectsRetry);
+        boolean isRetry = mayBeEarlierScript
+                && clusters.stream().allMatch(cluster -> failures.of(cluster)
+                        .filter(failure -> failure.expectsRetry(clock.instant()))
+                        .isPresent());
         // sites first, or one of their clusters would take its lock and go down out of order
         List<PowerReportOutcome> outcomes = clusters.stream()
                 .sorted(Comparator.comparing(name -> !shutdowns.isSite(name)))
-                .map(cluster -> reports.failed(cluster, person, isRetry, endedWell))
+                .map(cluster -> report(cluster, person, isRetry))
                 .sorted(Comparator.comparing(outcome -> clusters.indexOf(outcome.cluster())))
                 .toList();
         if (mayBeEarlierScript && outcomes.stream().anyMatch(outcome -> outcome.state() == ReportState.refused)) {
@@ -69,15 +89,45 @@ public final class PowerFailures {
         return outcomes;
     }
 
+    /** @param isRetry whether the report is an automatic retry, which says nothing new about the power */
+    private PowerReportOutcome report(String cluster, String person, boolean isRetry) {
+        if (!isRetry) {
+            failures.report(cluster, person);
+        }
+        PowerFailure failure = failures.of(cluster).orElseThrow();
+        if (failure.backAt() != null || clusters().contains(cluster)) {
+            return loop.run(cluster, true).orElseGet(() -> refused(failure, "Quiesce is busy. Report again."));
+        }
+        return refused(
+                failure,
+                cluster.isEmpty()
+                        ? "%s reported it, but named no cluster.".formatted(person)
+                        : "Quiesce does not know how to shut this cluster down.");
+    }
+
+    private PowerReportOutcome refused(PowerFailure failure, String why) {
+        PowerReportOutcome outcome = new PowerReportOutcome(failure.cluster(), ReportState.refused, "", why, true);
+        alarms.answered(failure, outcome, false);
+        return outcome;
+    }
+
     /**
      * Records that the power is back. A plan that still waits is rejected soon; an approved shutdown continues.
      *
      * @return the clusters with a shutdown in progress for which a power failure had been reported
      */
     public List<PowerReportOutcome> back(Collection<String> names, String person) {
-        return distinct(names).stream()
-                .flatMap(cluster -> reports.back(cluster, person).stream())
-                .toList();
+        List<PowerReportOutcome> outcomes = new ArrayList<>();
+        distinct(names)
+                .forEach(cluster -> transaction.executeWithoutResult(status -> {
+                    boolean wasOut = failures.back(cluster, person);
+                    Optional<String> running =
+                            shutdowns.running(cluster).filter(run -> wasOut && battery.hasDriven(run));
+                    alarms.powerIsBack(cluster, running.isPresent());
+                    running.ifPresent(run -> outcomes.add(
+                            new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON, false)));
+                }));
+        return outcomes;
     }
 
     /** A report that names no cluster is filed under the empty name. */

@@ -5,7 +5,7 @@ package io.quiesce.automation.powerfailure;
  *
  * @param run the id of the shutdown run that the outcome is about; empty if there is none
  * @param text a sentence for people
- * @param repeat whether the caller should report again soon: the shutdown is refused, or its plan is not approved yet
+ * @param repeat whether the caller should report again soon: the shutdown is refused or not approved yet, or a host that it left out still answers
  */
 public record PowerReportOutcome(String cluster, ReportState state, String run, String text, boolean repeat) {
 
@@ -19,7 +19,7 @@ public record PowerReportOutcome(String cluster, ReportState state, String run, 
         off,
         /** The report starts nothing, and repeating it will not change that. */
         ignored,
-        /** The shutdown cannot begin, or its plan waits for a person. A later report may succeed. */
+        /** The shutdown cannot begin, or it waits for a person. A later report may succeed. */
         refused
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.plan.Plans;
@@ -14,6 +15,7 @@ import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.LeaveOut;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +41,7 @@ final class ShutdownRuns {
     private final RunbookVersions versions;
     private final Plans plans;
     private final SeriesStore series;
-    private final PowerFailureRuns failures;
+    private final Battery battery;
     private final OnBehalf onBehalf;
 
     ShutdownRuns(
@@ -52,7 +54,7 @@ final class ShutdownRuns {
             RunbookVersions versions,
             Plans plans,
             SeriesStore series,
-            PowerFailureRuns failures,
+            Battery battery,
             OnBehalf onBehalf) {
         this.inventory = inventory;
         this.runbooks = runbooks;
@@ -63,7 +65,7 @@ final class ShutdownRuns {
         this.versions = versions;
         this.plans = plans;
         this.series = series;
-        this.failures = failures;
+        this.battery = battery;
         this.onBehalf = onBehalf;
     }
 
@@ -110,19 +112,24 @@ final class ShutdownRuns {
                 .toList();
     }
 
-    /** Returns the runs that hold a lock which the shutdown needs, other than shutdowns that are approved. */
-    List<String> locksInTheWay(String name) {
+    /** Returns the locks of the runs that hold this cluster or site, or one of its clusters. */
+    List<Lease> holders(String name) {
         return Stream.concat(Stream.of(name), clustersOf(name).stream().map(Cluster::name))
+                .filter(each -> !leases.isFree(each))
                 .flatMap(each -> leases.of(each).stream())
                 .flatMap(held -> leases.ofRunIfAny(held.runId()).stream())
-                .filter(holder -> !isUnderWay(holder))
-                .map(Lease::runId)
                 .distinct()
                 .toList();
     }
 
-    /** A user's copy of a shutdown has an id that begins like the original's. */
-    private boolean isUnderWay(Lease holder) {
+    /** Returns the name, and those of its clusters or sites. */
+    List<String> related(String name) {
+        Stream<String> clusters = clustersOf(name).stream().map(Cluster::name);
+        return Stream.concat(inventory.withSites(name).stream(), clusters).toList();
+    }
+
+    /** Whether it is an approved shutdown. A user's copy of one has an id that begins like the original's. */
+    boolean isUnderWay(Lease holder) {
         return inventory
                         .clusterOrSite(holder.cluster())
                         .filter(its -> holder.runbook().startsWith(runbook(its)))
@@ -141,7 +148,7 @@ final class ShutdownRuns {
         return inventory.sites().stream()
                 .filter(site -> site.clusters().contains(cluster))
                 .flatMap(site -> running(site.name()).stream())
-                .filter(run -> isApproved(run) || failures.outage(run).isPresent())
+                .filter(run -> isApproved(run) || battery.drives(run))
                 .filter(run -> leases.ofRunIfAny(run)
                         .filter(site -> !LeaveOut.of(site).has(cluster))
                         .isPresent())
@@ -149,9 +156,9 @@ final class ShutdownRuns {
                 .findFirst();
     }
 
-    /** Returns the approval in advance that would count for a failure now. One with go-on comes first. */
-    Optional<Approval> approval(String name) {
-        return approvals.of(name).stream()
+    /** Returns the approval in advance that counts for a failure at that time. One with go-on comes first. */
+    Optional<Approval> approval(String name, Instant failure) {
+        return approvals.of(name, failure).stream()
                 .filter(each -> onBehalf.lacks(each)
                         .or(() -> onBehalf.lacksFor(name, each))
                         .isEmpty())
@@ -174,10 +181,11 @@ final class ShutdownRuns {
     }
 
     /** Returns the id of the new run. */
-    String start(String cluster, String person) {
+    String start(String cluster, String person, Instant failure) {
         Map<String, Object> variables = variables(cluster, "The power fails, as %s reported.".formatted(person));
         Supplier<String> start = () -> versions.start(runbookOf(cluster), variables);
-        return approval(cluster).isPresent() ? onBehalf.inAdvance(person, start) : onBehalf.ofOperator(person, start);
+        boolean isApproved = approval(cluster, failure).isPresent();
+        return isApproved ? onBehalf.inAdvance(person, start) : onBehalf.ofOperator(person, start);
     }
 
     String runbookOf(String cluster) {

@@ -3,6 +3,7 @@ package io.quiesce.core.facts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The latest results of one check of a run.
@@ -26,6 +27,11 @@ public record RecordedCheck(
                         : result.with(CheckStatus.WARNING))
                 .toList();
         return new RecordedCheck(id, name, order, line, checkedAt, capped);
+    }
+
+    /** @param scripts file names */
+    public boolean runsAnyOf(List<String> scripts) {
+        return Stream.of(order.command().split("[\\s/]")).anyMatch(scripts::contains);
     }
 
     /** Returns a finding for each result that is not OK. */
@@ -59,7 +65,7 @@ public record RecordedCheck(
                 .toList();
     }
 
-    private boolean isSameCheck(RecordedCheck other) {
+    public boolean isSameCheck(RecordedCheck other) {
         return order.command().isEmpty() ? id.equals(other.id) : order.command().equals(other.order.command());
     }
 

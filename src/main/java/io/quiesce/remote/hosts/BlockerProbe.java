@@ -25,6 +25,7 @@ public final class BlockerProbe {
 
     // /proc/locks names a file by device and inode. Btrfs and overlayfs report another device to stat, so the inode is
     // compared, and then the holder's open files. dnf 4, yum and zypper write their pid into a file instead.
+    // A process that holds no lock counts by its name, unless it has a pid in a nested namespace too.
     // A host without logind has no inhibitors, but one whose logind hangs may have some.
     private static final String FUNCTIONS =
             """
@@ -42,6 +43,9 @@ public final class BlockerProbe {
                 done
               done
             }
+            in_container() {
+              cat "/proc/$1/status" 2>/dev/null | awk '$1 == "NSpid:" && NF > 2 { nested = 1 } END { exit !nested }'
+            }
             package_managers() {
               { ps -e -o pid=,stat=,comm=; lock_holders
                 grep -sH . /var/lib/dnf/rpmdb_lock.pid /var/cache/dnf/metadata_lock.pid /var/cache/dnf/download_lock.pid \\
@@ -52,7 +56,10 @@ public final class BlockerProbe {
                 split($1, part, ":") == 2 && part[2] in name { file[part[2]] = part[1] }
                 END { if (!listed) print "unknown|-|ps|the processes"
                   for (pid in name) if (name[pid] ~ /^(dpkg|apt-get|rpm|dnf|dnf5|yum|zypper)$/ && !(pid in file)) file[pid] = ""
-                  for (pid in file) print "package|" (pid + 0 > 0 ? pid : "-") "|" name[pid] "|" file[pid] }'
+                  for (pid in file) print "package|" (pid + 0 > 0 ? pid : "-") "|" name[pid] "|" file[pid] }' |
+              while IFS='|' read -r kind pid name file; do
+                if [ -n "$file" ] || ! in_container "$pid"; then printf '%s\\n' "$kind|$pid|$name|$file"; fi
+              done
             }
             inhibitors() {
               busctl --timeout=10 call org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager \\

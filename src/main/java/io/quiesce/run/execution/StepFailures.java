@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.run.step.Failure;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -13,9 +16,19 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StepFailures {
 
+    private static final String UNRESOLVED =
+            """
+            select w.bean, w.outcome, w.created_at from work w
+            where w.root_id = ? and w.state = 'CLOSED' and w.outcome like '%"failure":{%'
+              and not exists (
+                select 1 from work later
+                where later.root_id = w.root_id and later.instance_id = w.instance_id and later.step = w.step
+                  and later.created_at > w.ended_at)
+            order by w.ended_at desc""";
+
     private final JdbcClient jdbc;
 
-    private record FailedWork(String bean, String outcome) {}
+    private record FailedWork(String bean, String outcome, OffsetDateTime createdAt) {}
 
     StepFailures(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -28,17 +41,8 @@ public final class StepFailures {
      * @param shown the variable {@code failure}
      */
     public Optional<DecisionScope> scopeOf(String runId, JsonNode shown) {
-        String sql =
-                """
-                select w.bean, w.outcome from work w
-                where w.root_id = ? and w.state = 'CLOSED' and w.outcome like '%"failure":{%'
-                  and not exists (
-                    select 1 from work later
-                    where later.root_id = w.root_id and later.instance_id = w.instance_id and later.step = w.step
-                      and later.created_at > w.ended_at)
-                order by w.ended_at desc""";
         for (FailedWork work :
-                jdbc.sql(sql).param(runId).query(FailedWork.class).list()) {
+                jdbc.sql(UNRESOLVED).param(runId).query(FailedWork.class).list()) {
             Failure failure = KeptOutcome.read(work.outcome()).failure();
             if (failure != null && isShown(failure, shown)) {
                 return Optional.of(
@@ -46,6 +50,18 @@ public final class StepFailures {
             }
         }
         return Optional.empty();
+    }
+
+    /** A step that has failed, and when its last try began. */
+    public record FailedStep(String runId, Instant since, Failure failure) {}
+
+    /** Returns the run's latest failure, unless its step has run again since. */
+    public Optional<FailedStep> latest(String runId) {
+        return jdbc.sql(UNRESOLVED).param(runId).query(FailedWork.class).list().stream()
+                .flatMap(work -> Stream.ofNullable(
+                                KeptOutcome.read(work.outcome()).failure())
+                        .map(failure -> new FailedStep(runId, work.createdAt().toInstant(), failure)))
+                .findFirst();
     }
 
     /** Compares field by field, because the variable of an earlier release lacks the newer fields. */

@@ -1,6 +1,9 @@
 package io.quiesce.run.lease;
 
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What the reported power failures mean for a run. Thread-safe; works in the caller's transaction. */
@@ -15,8 +18,14 @@ public interface Battery {
     /** Whether a power failure is ending this run or its series, to make room for the shutdown. */
     boolean mustYield(String runId);
 
-    /** Whether a power failure is reported for this shutdown or its site, and the power is not back. */
+    /** Whether a power failure is reported for this shutdown or its site, and is neither over nor in doubt. */
     boolean drives(String runId);
+
+    /** Whether a power failure has started this shutdown or that of its site, and may be over. */
+    boolean hasLostItsCause(String runId);
+
+    /** Puts the failure that drives this run in doubt if these hosts have all booted since its last report. */
+    void checkBoots(String runId, List<Target> hosts, CommandRunner runner);
 
     /** Whether a power failure is reported for this shutdown or its site, and two people have chosen go-on for it. */
     boolean goesOn(String runId);

@@ -1,5 +1,7 @@
 package io.quiesce.run.row;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +56,17 @@ public final class RunRows {
     /** Returns, for one cluster or for each, the few runs that can determine its state. */
     public Map<String, StateCandidates> stateCandidates(Optional<String> cluster) {
         return candidatesAmong(ended(MAY_DECIDE, cluster));
+    }
+
+    /** Returns the runbooks of the maintenance runs, other than children, that began on these clusters or sites since then. */
+    public List<String> runbooksStartedSince(Instant since, List<String> clusters) {
+        String sql =
+                "select runbook from run where started_at > :since and cluster in (:clusters) and kind = 'MAINTENANCE' and parent_id is null";
+        return jdbc.sql(sql)
+                .param("since", since.atOffset(ZoneOffset.UTC))
+                .param("clusters", clusters)
+                .query((row, index) -> row.getString(1))
+                .list();
     }
 
     /** Returns the ids that begin with these eight characters, which pages print. */

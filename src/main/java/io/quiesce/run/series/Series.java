@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,22 @@ public record Series(
 
     public List<TurnProgress> turns(TurnState state) {
         return turns.stream().filter(turn -> turn.state() == state).toList();
+    }
+
+    /** Returns a copy without these turns. */
+    public Series without(Predicate<TurnProgress> test) {
+        List<TurnProgress> others = turns.stream().filter(test.negate()).toList();
+        return new Series(
+                runId,
+                cluster,
+                runbook,
+                planning,
+                pace,
+                others,
+                begunAt,
+                pauseRequestedBy,
+                paused,
+                hasPausedAfterFirst);
     }
 
     /** Returns the first turn in this state. Only the turns of one tier run at the same time. */

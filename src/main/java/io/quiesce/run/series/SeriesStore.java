@@ -190,7 +190,7 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Returns false if the turn has moved on since it was read. */
-    boolean requeue(String runId, TurnProgress turn) {
+    public boolean requeue(String runId, TurnProgress turn) {
         return update(
                 """
                 update series_turn set state = 'WAITING', skipped_by = null, skipped_at = null

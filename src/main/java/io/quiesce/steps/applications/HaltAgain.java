@@ -26,12 +26,19 @@ public final class HaltAgain {
     private final ApplicationRounds rounds;
     private final StoppedApplications stopped;
     private final MayStop mayStop;
+    private final HostByHost hostByHost;
 
-    HaltAgain(RunValues records, ApplicationRounds rounds, StoppedApplications stopped, MayStop mayStop) {
+    HaltAgain(
+            RunValues records,
+            ApplicationRounds rounds,
+            StoppedApplications stopped,
+            MayStop mayStop,
+            HostByHost hostByHost) {
         this.stopped = stopped;
         this.records = records;
         this.rounds = rounds;
         this.mayStop = mayStop;
+        this.hostByHost = hostByHost;
     }
 
     /**
@@ -46,6 +53,15 @@ public final class HaltAgain {
     /** Like {@link #beforeReboot}, but passes over a silent node: an earlier try may have shut it down. */
     public Optional<Outcome> beforePowerOff(StepContext context, String step, List<Target> going) {
         return halt(context, step, going, List.of(), round -> round.without(State.UNANSWERED));
+    }
+
+    /** Returns the hosts that need not wait for the applications of the others; none unless {@link HostByHost} applies. */
+    public List<Target> freeToGo(StepContext context, List<Target> going) {
+        List<Target> idle = hostByHost.appliesTo(context) ? going : List.of();
+        for (Application application : RunScope.of(context).remainingApplications()) {
+            idle = rounds.probe(context, Verb.HALT, application, idle).where(State.DONE);
+        }
+        return idle;
     }
 
     private Optional<Outcome> halt(
@@ -71,8 +87,8 @@ public final class HaltAgain {
             if (!unknown.isEmpty()) {
                 stopped.beforeHalt(context, application, unknown, unknown);
             }
-            due.forEach(target -> context.note(
-                    "%s runs again on %s, and is stopped again.".formatted(application.name(), target.node())));
+            due.forEach(target -> context.note("%s is running on %s, and is stopped before that host goes down."
+                    .formatted(application.name(), target.node())));
             Optional<Outcome> unfinished = round.send()
                     .outcome(step, "These nodes stay on, and %s may still run there.".formatted(application.name()));
             if (unfinished.isPresent()) {

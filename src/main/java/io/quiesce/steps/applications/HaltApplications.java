@@ -14,6 +14,7 @@ import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +38,15 @@ public final class HaltApplications implements Step {
     private static final String SKIPPING =
             "What still runs on these nodes, also of the later applications, goes on using the storage.";
 
+    private static final Duration SLOW = Duration.ofSeconds(30);
+
     private final PlanCheck plans;
     private final ChosenNodes nodes;
     private final RunValues records;
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final MayStop mayStop;
+    private final HostByHost hostByHost;
 
     HaltApplications(
             PlanCheck plans,
@@ -50,13 +54,15 @@ public final class HaltApplications implements Step {
             RunValues records,
             StoppedApplications stopped,
             ApplicationRounds rounds,
-            MayStop mayStop) {
+            MayStop mayStop,
+            HostByHost hostByHost) {
         this.records = records;
         this.plans = plans;
         this.nodes = nodes;
         this.stopped = stopped;
         this.rounds = rounds;
         this.mayStop = mayStop;
+        this.hostByHost = hostByHost;
     }
 
     @Override
@@ -65,6 +71,13 @@ public final class HaltApplications implements Step {
         List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = halt(context, application, chosen);
+            if (unfinished.isPresent() && isStuck(context, unfinished.get()) && hostByHost.appliesTo(context)) {
+                // the power-off stops what still runs, and keeps those hosts on until it has
+                context.note(
+                        "%s has not stopped everywhere. The power fails, so each host goes off once nothing runs there."
+                                .formatted(application.name()));
+                break;
+            }
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
@@ -73,6 +86,12 @@ public final class HaltApplications implements Step {
         records.setDrained(context.runId(), chosen, true);
         return Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+    }
+
+    private static boolean isStuck(StepContext context, Outcome outcome) {
+        return outcome instanceof Outcome.Failed failed
+                ? !failed.mayPass()
+                : context.waited().compareTo(SLOW) >= 0;
     }
 
     private Optional<Outcome> halt(StepContext context, Application application, List<Target> chosen) {

@@ -5,8 +5,11 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import io.quiesce.core.facts.CheckOrder;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.lease.ReadOnlyRun;
 import io.quiesce.run.lease.ReadOnlyRuns;
@@ -19,6 +22,7 @@ import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.planning.RepeatedChecks;
+import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,6 +42,8 @@ final class DrawnCheck implements RepeatedChecks {
     private final SentSteps steps;
     private final ReadOnlyRuns readOnly;
     private final DrawnChanges changes;
+    private final RunValues values;
+    private final Battery battery;
 
     DrawnCheck(
             CheckRunner runner,
@@ -46,7 +52,9 @@ final class DrawnCheck implements RepeatedChecks {
             DeployedDiagram diagrams,
             SentSteps steps,
             ReadOnlyRuns readOnly,
-            DrawnChanges changes) {
+            DrawnChanges changes,
+            RunValues values,
+            Battery battery) {
         this.changes = changes;
         this.runner = runner;
         this.results = results;
@@ -54,6 +62,8 @@ final class DrawnCheck implements RepeatedChecks {
         this.diagrams = diagrams;
         this.steps = steps;
         this.readOnly = readOnly;
+        this.values = values;
+        this.battery = battery;
     }
 
     Outcome run(StepContext context) {
@@ -84,11 +94,36 @@ final class DrawnCheck implements RepeatedChecks {
             return Outcome.done();
         }
         try {
-            return Gate.judge(check.get(), approved.orElse(List.of()), context.waited());
+            RecordedCheck now = check.get();
+            return Gate.judge(now, accepted(context, now, approved.orElse(List.of())), context.waited());
         } catch (CheckNotSent refused) {
             return Outcome.failed(
                     Failure.of(INVALID_INPUT, name, refused.sentence()).skippedBy(Gate.SKIPPING));
         }
+    }
+
+    /** Had a host died before the plan was made, go-on would have accepted what the plan's checks warn of now. */
+    private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
+        if (now.obstacles(approved).isEmpty()
+                || values.lost(context.runId()).isEmpty()
+                || !battery.goesOn(context.runId())
+                || approved.stream().noneMatch(now::isSameCheck)
+                || !now.obstacles(List.of(now)).isEmpty()
+                || isAboutData(context, now)) {
+            return approved;
+        }
+        context.note(Finding.abridged("Accepted, as was approved in advance: "
+                + Finding.sentences(now.findings(), now.findings().size())));
+        return List.of(now);
+    }
+
+    private boolean isAboutData(StepContext context, RecordedCheck check) {
+        return diagrams.of(context.runId())
+                .runbook()
+                .stackFiles()
+                .description(context.cluster().stack().id())
+                .filter(text -> check.runsAnyOf(StackFile.read(text).dataChecks()))
+                .isPresent();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quiesce.steps.children;
 
 import io.quiesce.core.basics.Starter;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.LeaseHeld;
@@ -11,6 +12,8 @@ import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.machines.LeftOutHosts;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,19 +35,31 @@ final class SiteRound {
     private final Battery battery;
     private final RunTimes times;
     private final Transcript transcript;
+    private final LeftOutHosts leftOut;
+    private final Inventory inventory;
 
     SiteRound(
-            SeriesStore store, SiteTurns turns, Leases leases, Battery battery, RunTimes times, Transcript transcript) {
+            SeriesStore store,
+            SiteTurns turns,
+            Leases leases,
+            Battery battery,
+            RunTimes times,
+            Transcript transcript,
+            LeftOutHosts leftOut,
+            Inventory inventory) {
         this.store = store;
         this.turns = turns;
         this.leases = leases;
         this.battery = battery;
         this.times = times;
         this.transcript = transcript;
+        this.leftOut = leftOut;
+        this.inventory = inventory;
     }
 
     /** Locks the clusters that have become free, and with go-on begins the turns that are due. */
-    void prepare(StepContext context, Series series) {
+    void prepare(StepContext context, Series whole) {
+        Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
                 .filter(turn -> !turn.turn().hasOwnPlan() && leases.isFree(turn.name()))
                 .forEach(turn -> lock(context, turn.name()));
@@ -59,6 +74,16 @@ final class SiteRound {
                         "An earlier tier is not done, but the battery leaves no more time to wait.");
             }
         }
+    }
+
+    /** Such a cluster holds up no other, just as if it had been silent when its turn came. */
+    private boolean hasLostAllHosts(TurnProgress turn) {
+        return turn.state() == TurnState.RUNNING
+                && Optional.ofNullable(turn.child())
+                        .flatMap(child -> leases.ofRunIfAny(child.id()))
+                        .flatMap(lease -> inventory.cluster(turn.name()).filter(cluster -> new RunScope(lease, cluster)
+                                .leavesOutAll("all")))
+                        .isPresent();
     }
 
     private void lock(StepContext context, String cluster) {
@@ -108,6 +133,8 @@ final class SiteRound {
         boolean isLeftOut = battery.goesOn(context.runId())
                 && turns.ifAllSilent(context, turn.turn()).isPresent();
         if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {
+            leftOut.keep(
+                    context.runId(), turn.name(), inventory.require(turn.name()).nodeNames());
             record(context, turn, "leave-out", SILENT);
         }
         return isLeftOut;

@@ -9,6 +9,7 @@ import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +30,11 @@ final class CommandTargets {
         this.checks = checks;
     }
 
-    CommandOrder narrow(StepContext context, CommandOrder selected) {
-        CommandOrder order = selected.without(LeaveOut.of(context.lease())).withoutSkipped(skipped.of(context.runId()));
+    /** @param lost the nodes that were left out in the course of the run; {@link CommandTurns} passes over those */
+    CommandOrder narrow(StepContext context, CommandOrder selected, List<String> lost) {
+        Set<String> fromStart = new HashSet<>(LeaveOut.of(context.lease()).names());
+        lost.forEach(fromStart::remove);
+        CommandOrder order = selected.without(new LeaveOut(fromStart)).withoutSkipped(skipped.of(context.runId()));
         Map<Boolean, List<Target>> byLine =
                 order.targets().stream().collect(Collectors.partitioningBy(order::hasLineFor));
         List<Target> withoutHook = byLine.getOrDefault(false, List.of());

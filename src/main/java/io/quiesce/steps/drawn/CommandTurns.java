@@ -17,6 +17,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.CommandChecks.FailedCheck;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
@@ -92,9 +94,13 @@ final class CommandTurns {
         CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
             this.scripts = scripts;
             this.context = context;
-            this.order = order;
-            this.checks = new CommandChecks(order, scripts, context.fanOut());
-            this.progress = retries.progress(context, order, checks);
+            LeaveOut lost = new LeaveOut(Set.copyOf(values.lost(context.runId())));
+            this.order = order.without(lost);
+            this.checks = new CommandChecks(this.order, scripts, context.fanOut());
+            // a failed try is known by all of its nodes, or a retry would repeat the command where it has finished
+            CommandProgress stored = retries.progress(context, order, checks);
+            this.progress = stored.withBegun(
+                    stored.begun().stream().filter(node -> !lost.has(node)).toList());
         }
 
         Round take() {

@@ -122,7 +122,8 @@ public final class DrawnCommand {
         RunScope scope = RunScope.of(context);
         CommandOrder order = targets.narrow(
                 context,
-                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)));
+                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)),
+                values.lost(context.runId()));
         if (order.targets().isEmpty()) {
             return keepAnswer(context, order, variable, List.of());
         }

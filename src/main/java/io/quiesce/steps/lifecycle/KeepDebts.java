@@ -70,7 +70,9 @@ final class KeepDebts implements RunOver {
             stack.keepCautions(runId);
         }
         Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));
-        debts.keep(runId, DebtKind.NODES_SKIPPED, decisions.skipped(runId, SkippedHosts.STEPS));
+        Set<String> skipped = new TreeSet<>(decisions.skipped(runId, SkippedHosts.STEPS));
+        skipped.addAll(records.lost(runId));
+        debts.keep(runId, DebtKind.NODES_SKIPPED, skipped);
         int leftOut = stepsLeftOut(decisions.of(runId));
         if (leftOut > 0) {
             debts.keep(runId, new Debt(DebtKind.STEPS, leftOut, List.of()));

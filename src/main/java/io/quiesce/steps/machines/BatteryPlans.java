@@ -7,14 +7,19 @@ import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.applications.HostByHost;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +28,9 @@ import org.springframework.stereotype.Component;
 
 /** What a power failure changes about the plan of its shutdown, and about the next plan. Thread-safe. */
 @Component
-public final class BatteryPlans {
+public final class BatteryPlans implements HostByHost {
+
+    private static final String PLAIN_HOSTS = "hosts";
 
     private final Battery battery;
     private final Leases leases;
@@ -31,6 +38,8 @@ public final class BatteryPlans {
     private final SeriesStore series;
     private final PresenceProbe presence;
     private final OpenChangeProbe openChanges;
+    private final LeftOutHosts leftOut;
+    private final DeployedDiagram diagrams;
 
     BatteryPlans(
             Battery battery,
@@ -38,13 +47,17 @@ public final class BatteryPlans {
             Plans plans,
             SeriesStore series,
             PresenceProbe presence,
-            OpenChangeProbe openChanges) {
+            OpenChangeProbe openChanges,
+            LeftOutHosts leftOut,
+            DeployedDiagram diagrams) {
         this.battery = battery;
         this.leases = leases;
         this.plans = plans;
         this.series = series;
         this.presence = presence;
         this.openChanges = openChanges;
+        this.leftOut = leftOut;
+        this.diagrams = diagrams;
     }
 
     /**
@@ -63,11 +76,37 @@ public final class BatteryPlans {
         List<Target> answering =
                 nodes.stream().filter(target -> !absent.contains(target.node())).toList();
         openChanges.runningPatches(context, answering).forEach(patch -> absent.add(patch.subject()));
-        if (!absent.isEmpty() && absent.size() < nodes.size()) {
+        if (absent.size() == nodes.size()) {
+            return;
+        }
+        if (!battery.isOutlook(context.runId())) {
+            leftOut.keep(context.runId(), scope.cluster().name(), absent);
+        }
+        if (!absent.isEmpty()) {
             context.note("Left out, as was approved in advance: %s.".formatted(String.join(", ", absent)));
             absent.addAll(scope.leaveOut().names());
             leases.leaveOut(scope.lease(), absent);
         }
+    }
+
+    /** Call it once the boot ids are stored. Any later boot stops the run before its next change. */
+    void checkBoots(StepContext context, Collection<Target> answering) {
+        battery.checkBoots(context.runId(), List.copyOf(answering), context.runner());
+    }
+
+    /** In any other stack, the remaining hosts may be the storage of the application that still runs. */
+    @Override
+    public boolean appliesTo(StepContext context) {
+        if (!context.cluster().stack().id().equals(PLAIN_HOSTS) || !battery.goesOn(context.runId())) {
+            return false;
+        }
+        List<DrawnAct> acts = diagrams.of(context.runId()).acts().stream()
+                .dropWhile(act -> !act.bean().equals(SharedSteps.HALT_APPLICATIONS))
+                .toList();
+        return acts.size() > 1
+                && acts.get(1).bean().equals(SharedSteps.SHUT_DOWN_HOSTS)
+                && acts.get(1).input("nodes").equals(acts.get(0).input("nodes"))
+                && acts.stream().skip(1).noneMatch(act -> act.bean().equals(SharedSteps.HALT_APPLICATIONS));
     }
 
     /** A node that Quiesce may not shut down blocks a plan. On battery, it must not keep the other nodes on. */

@@ -164,6 +164,7 @@ public final class HostCheck {
                 : finding);
         findings.addAll(machines.keep(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
+        battery.checkBoots(context, up.keySet());
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
         findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));

@@ -69,7 +69,8 @@ public final class PresenceProbe {
         presenceListener.wasShutDown(target);
     }
 
-    private Optional<PowerState> powerOf(Target target, CommandRunner runner) {
+    /** Returns empty if the node has no power control that can be read. */
+    public Optional<PowerState> powerOf(Target target, CommandRunner runner) {
         return inventory
                 .cluster(target.cluster())
                 .flatMap(cluster -> cluster.node(target.node()))

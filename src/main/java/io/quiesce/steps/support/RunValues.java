@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.camunda.spin.json.SpinJsonNode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -28,8 +29,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunValues {
 
-    /** No placeholder can have this name. */
+    /** No placeholder can have these names. */
     private static final String DRAINED = "drained nodes";
+
+    private static final String LOST = "lost nodes";
 
     private final RecordPerRun<DrawnRecord> records;
 
@@ -66,6 +69,15 @@ public final class RunValues {
     /** The nodes on which the run has halted the applications, and not begun to start them again. */
     public List<String> drained(String runId) {
         return kept(runId, DRAINED);
+    }
+
+    /** The nodes that died after the approval of a shutdown on battery, and that the run has left out since. */
+    public List<String> lost(String runId) {
+        return kept(runId, LOST);
+    }
+
+    public void addLost(String runId, List<String> nodes) {
+        keep(runId, LOST, Stream.concat(lost(runId).stream(), nodes.stream()).toList());
     }
 
     public void setDrained(String runId, Collection<Target> targets, boolean isDrained) {

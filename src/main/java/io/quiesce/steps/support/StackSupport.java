@@ -107,6 +107,11 @@ public interface StackSupport {
         return List.of();
     }
 
+    /** Returns the nodes that a shutdown must wait for even if they die on battery, from stored records. */
+    default Set<String> nodesWithDataAtStake(String runId) {
+        return Set.of();
+    }
+
     /** Stores what people must know after a finished run, from stored records. Safe to repeat. */
     default void keepCautions(String runId) {}
 

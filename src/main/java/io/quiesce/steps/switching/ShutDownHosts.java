@@ -100,8 +100,14 @@ public final class ShutDownHosts implements Step {
             return Outcome.disturbed(
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
         }
-        Optional<Outcome> refusal =
-                haltAgain.beforePowerOff(context, name(), going).or(() -> mayStop.ask(context, name(), going));
+        Optional<Outcome> halting = haltAgain.beforePowerOff(context, name(), going);
+        List<Target> free = halting.isPresent() ? haltAgain.freeToGo(context, going) : going;
+        Outcome sent = free.isEmpty() ? Outcome.done() : shutDown(context, free);
+        return sent instanceof Outcome.Again ? sent : halting.orElse(sent);
+    }
+
+    private Outcome shutDown(StepContext context, List<Target> going) {
+        Optional<Outcome> refusal = mayStop.ask(context, name(), going);
         if (refusal.isPresent()) {
             return refusal.get();
         }

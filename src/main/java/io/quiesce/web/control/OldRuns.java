@@ -78,6 +78,7 @@ final class OldRuns {
             "matter",
             "power_failure_question",
             "yielding_run",
+            "left_out_host",
             "waiting_run",
             "power_failure_run",
             "command",

@@ -10,7 +10,6 @@ import io.quiesce.automation.powerfailure.PowerReportOutcome;
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.web.control.ClusterPrivileges;
-import io.quiesce.web.search.LastRuns;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.RunSentences;
 import io.quiesce.web.visitor.Visitor;
@@ -38,7 +37,6 @@ final class PowerFailureApi {
 
     private final PowerFailures failures;
     private final Approvals approvals;
-    private final LastRuns lastRuns;
     private final IdentityService identity;
     private final Clock clock;
     private final ClusterPrivileges privileges;
@@ -47,14 +45,12 @@ final class PowerFailureApi {
     PowerFailureApi(
             PowerFailures failures,
             Approvals approvals,
-            LastRuns lastRuns,
             IdentityService identity,
             Clock clock,
             ClusterPrivileges privileges,
             Outlooks outlooks) {
         this.failures = failures;
         this.approvals = approvals;
-        this.lastRuns = lastRuns;
         this.identity = identity;
         this.clock = clock;
         this.privileges = privileges;
@@ -106,10 +102,8 @@ final class PowerFailureApi {
             Visitor visitor) {
         // the script of earlier releases leaves curl's own name in place
         boolean mayBeEarlierScript = client.startsWith("curl/");
-        List<PowerReportOutcome> outcomes = report(
-                clusters,
-                visitor,
-                own -> failures.begin(own, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
+        List<PowerReportOutcome> outcomes =
+                report(clusters, visitor, own -> failures.begin(own, visitor.person(), mayBeEarlierScript));
         return ResponseEntity.status(status(outcomes)).body(outcomes);
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.web.search;
 
+import io.quiesce.runbooks.RunResults;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnd;
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Component;
  * one. For example, an aborted service check must not hide that an earlier run switched a server off.
  */
 @Component
-public final class LastRuns {
+public final class LastRuns implements RunResults {
 
     /**
      * A run on the whole cluster counts only while it is among this many latest runs: later work suggests that somebody
@@ -56,6 +57,7 @@ public final class LastRuns {
     }
 
     /** Whether the run has ended with its work done. */
+    @Override
     public boolean endedWell(String runId) {
         return runs.find(runId)
                 .filter(run -> run.tone(startable.ends().of(run)).isDone())

@@ -2,10 +2,12 @@ package io.quiesce.automation.powerfailure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.run.lease.PlansInMemory;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,43 +22,102 @@ class PowerFailureRowsTest {
 
     @Test
     void aFailureLastsUntilSixHoursAfterItsLastReport() {
-        after(0).report("lab");
+        report(0, "lab");
 
-        assertThat(after(5 * HOUR).report("lab").failedAt()).isEqualTo(FIRST);
-        assertThat(after(10 * HOUR).report("lab").failedAt()).isEqualTo(FIRST);
-        assertThat(after(16 * HOUR).report("lab").failedAt()).isEqualTo(FIRST.plusSeconds(16 * HOUR));
+        assertThat(report(5 * HOUR, "lab").failedAt()).isEqualTo(FIRST);
+        assertThat(report(10 * HOUR, "lab").failedAt()).isEqualTo(FIRST);
+        assertThat(report(16 * HOUR, "lab").failedAt()).isEqualTo(FIRST.plusSeconds(16 * HOUR));
     }
 
     @Test
     void theReturnOfThePowerEndsOnlyThatClustersFailure() {
-        after(0).report("lab");
-        after(0).report("other");
+        report(0, "lab");
+        report(0, "other");
 
-        after(1).back("lab");
+        after(1).back("lab", "ups");
 
-        assertThat(after(1).lockAndIsBack("lab")).isTrue();
-        assertThat(after(2).report("lab").failedAt()).isEqualTo(FIRST.plusSeconds(2));
-        assertThat(after(2).report("other").failedAt()).isEqualTo(FIRST);
+        assertThat(report(2, "lab").failedAt()).isEqualTo(FIRST.plusSeconds(2));
+        assertThat(report(2, "other").failedAt()).isEqualTo(FIRST);
     }
 
     @Test
     void aRenewedFailureBeginsWithItsLastReport() {
-        after(0).report("lab");
-        after(60).report("lab");
+        report(0, "lab");
+        report(60, "lab");
 
-        assertThat(after(61).renew("lab").failedAt()).isEqualTo(FIRST.plusSeconds(60));
+        after(61).renew("lab");
+
+        assertThat(after(61).of("lab").orElseThrow().failedAt()).isEqualTo(FIRST.plusSeconds(60));
     }
 
     @ParameterizedTest
     @CsvSource({"14, false", "15, true", "19, true", "20, false", "120, false"})
     void onlyAReportInTheRhythmOfTheEarlierScriptIsARetry(long seconds, boolean isRetry) {
-        assertThat(after(0).report("lab").expectsRetry(FIRST.plusSeconds(seconds)))
-                .isFalse();
+        assertThat(report(0, "lab").expectsRetry(FIRST.plusSeconds(seconds))).isFalse();
 
         after(0).refused("lab");
 
         assertThat(after(0).of("lab").orElseThrow().expectsRetry(FIRST.plusSeconds(seconds)))
                 .isEqualTo(isRetry);
+    }
+
+    @Test
+    void aNewReportEndsTheDoubtAndBeginsANewFailure() {
+        PowerFailure first = report(0, "lab");
+        after(1).doubt(first);
+        assertThat(after(1).of("lab").orElseThrow().isInDoubt()).isTrue();
+
+        PowerFailure second = report(2, "lab");
+        after(3).doubt(first);
+
+        assertThat(second.failedAt()).isEqualTo(FIRST.plusSeconds(2));
+        assertThat(after(3).of("lab").orElseThrow().isInDoubt()).isFalse();
+    }
+
+    @Test
+    void onlyOneOfTwoEnginesMayMakeAMove() {
+        PowerFailure seenByBoth = report(0, "lab");
+
+        assertThat(after(1).claim(seenByBoth, false)).isTrue();
+        assertThat(after(1).claim(seenByBoth, false)).isFalse();
+    }
+
+    @Test
+    void noMoveIsMadeThatWasDecidedBeforeThePowerCameBack() {
+        PowerFailure seen = report(0, "lab");
+        after(1).back("lab", "ups");
+
+        assertThat(after(1).claim(seen, false)).isFalse();
+    }
+
+    @Test
+    void anUpgradeCarriesOnOnlyTheFailuresThatAreBeingWorkedOn() {
+        DataSource database = TestRows.emptyDatabase();
+        TestRows.migrate(database, "68");
+        JdbcClient old = JdbcClient.create(database);
+        old.sql(
+                        """
+insert into power_failure (cluster, failed_at, reported_at)
+values ('ended', now(), now()), ('running', now(), now()), ('yielding', now(), now());
+insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at)
+select name, name, true, 'ups', now(), now() from (values 'ended', 'running', 'before-v32') as runs (name);
+insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)
+select cluster, cluster, root_id, 'hosts-shutdown', 'ups', '', '{}', now(), 'held'
+from power_failure_run where cluster <> 'ended';
+insert into yielding_run values ('patching', 'yielding', 'ups', now())""")
+                .update();
+
+        TestRows.migrate(database, "69");
+
+        assertThat(new PowerFailureRows(old, Clock.systemUTC()).unsettled())
+                .allMatch(failure -> failure.reportedBy().equals("ups"))
+                .extracting(PowerFailure::cluster)
+                .containsExactlyInAnyOrder("running", "yielding", "before-v32");
+    }
+
+    private PowerFailure report(long seconds, String cluster) {
+        after(seconds).report(cluster, "ups");
+        return after(seconds).of(cluster).orElseThrow();
     }
 
     private PowerFailureRows after(long seconds) {

@@ -90,6 +90,20 @@ class BlockerProbeTest {
     }
 
     @Test
+    void aProcessInAContainerBlocksOnlyIfItHoldsALockOfTheHost() {
+        host.file("/processes", "71 S apt-get\n72 S apt-get\n4199999 S dpkg\n")
+                .file("/proc/71/status", "Name:\tapt-get\nNSpid:\t71\t1\n")
+                .file("/proc/72/status", "Name:\tapt-get\nNSpid:\t72\n")
+                .file("/proc/4199999/status", "Name:\tdpkg\nNSpid:\t4199999\t7\n")
+                .file("/proc/locks", "1: POSIX  ADVISORY  WRITE 4199999 08:01:1312 0 EOF\n");
+
+        assertThat(blockers())
+                .containsExactlyInAnyOrder(
+                        new Blocker(Kind.PACKAGE_MANAGER, "72", "apt-get", ""),
+                        new Blocker(Kind.PACKAGE_MANAGER, "4199999", "dpkg", "/var/lib/dpkg/lock"));
+    }
+
+    @Test
     void anInhibitorCannotHideBehindItsOwnWordsAndDoesNotConcernAPatch() {
         host.file(
                 "/inhibitors",

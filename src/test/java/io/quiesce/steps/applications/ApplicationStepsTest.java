@@ -61,7 +61,8 @@ class ApplicationStepsTest {
                 run.records,
                 new StoppedApplications(tries.openChanges()),
                 rounds(later),
-                new SpareNodes());
+                new SpareNodes(),
+                context -> false);
     }
 
     private Outcome halt(String attempt, Duration later) {

@@ -14,6 +14,7 @@ public final class HaltAgainFixture {
     public static HaltAgain of(ApprovedRun run) {
         StepTries tries = new StepTries("halt", new ScriptedCommandRunner());
         ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings, run.waits);
-        return new HaltAgain(run.records, rounds, new StoppedApplications(tries.openChanges()), new SpareNodes());
+        return new HaltAgain(
+                run.records, rounds, new StoppedApplications(tries.openChanges()), new SpareNodes(), context -> false);
     }
 }

@@ -1,7 +1,10 @@
 package io.quiesce.steps.planning;
 
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Target;
 import io.quiesce.run.lease.Battery;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** The power has never failed. */
@@ -26,6 +29,14 @@ final class OnMains implements Battery {
     public boolean drives(String runId) {
         return false;
     }
+
+    @Override
+    public boolean hasLostItsCause(String runId) {
+        return false;
+    }
+
+    @Override
+    public void checkBoots(String runId, List<Target> hosts, CommandRunner runner) {}
 
     @Override
     public boolean goesOn(String runId) {

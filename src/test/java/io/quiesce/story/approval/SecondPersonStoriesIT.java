@@ -63,7 +63,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.FileSystemUtils;
 
 /** The settings demand a second person. The inventory exempts ceph, and for a while hosts. */
@@ -444,22 +443,15 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
-    void aSiteThatIsApprovedInAdvanceGoesOnAfterItsReportHasGrownOld() throws IOException {
+    void aSiteGoesDownAlthoughItsApproverHasReportedTheFailure() throws IOException {
         Path file = folder.resolve("inventory.yml");
         write(file, Files.readString(file).replace("[[hosts], [ceph, ovs, vx]]", "[[hosts]]"));
         reload();
         desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "campus")), null);
-        Desk.Answer started = desk("solo").start("site-shutdown", Map.of("site", "campus", "reason", "work"));
-        StoryRun run = storyOf(started.body().path("id").asText());
-        run.asks(PLAN);
-        desk("ups").post("/power-failure?cluster=campus", null);
-        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
-        assertThat(run.decisions()).containsExactly("solo approve");
-
-        jdbc.sql("update power_failure_run set reported_at = reported_at - interval '1' hour")
-                .update();
+        StoryRun run = reportedBy("solo", "campus");
 
         run.endsAt("End_SiteIsOff");
+        assertThat(run.decisions()).containsExactly("solo approve");
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
     }
 

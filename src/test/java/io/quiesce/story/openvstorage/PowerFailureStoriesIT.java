@@ -1,24 +1,24 @@
 package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.access.directory.Persons;
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.Ups;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.camunda.bpm.engine.IdentityService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails, and nobody is there to answer. Quiesce answers only what two people approved in advance. */
 class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
@@ -134,7 +133,9 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         probeSilentBmcs();
         probeSilentBmcs();
 
-        assertThat(run.column("select line from command where root_id = ? and step = 'Power failure'"))
+        assertThat(
+                        run.column(
+                                "select line from command where root_id = ? and step = 'Power failure' and line like 'power %'"))
                 .hasSize(1);
     }
 
@@ -172,8 +173,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         approveInAdvance();
         StoryRun run = reportPowerFailure();
 
-        jdbc.sql("update power_failure_run set reported_at = dateadd('HOUR', -1, reported_at)")
-                .update();
+        beans.getBean(MovableClock.class).putForward(Duration.ofHours(1));
 
         assertWaitsWithAnAlarm(run);
         assertThat(run.notes()).anyMatch(note -> note.contains("Nobody has reported since "));
@@ -237,7 +237,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         run.until(
                 "a plan",
                 () -> run.questions().contains(PLAN) || !run.decisions().isEmpty());
-        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
+        new Ups(beans, port).poll();
     }
 
     private void assertWaitsWithAnAlarm(StoryRun run) {
@@ -248,12 +248,9 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(alarms(run.id())).anyMatch(subject -> subject.startsWith("alarm-" + task));
     }
 
-    /** Takes the turn of the real timer, so that no two rounds overlap. The round gives the turn back. */
     private void probeSilentBmcs() {
-        Object silentBmcs = beans.getBean("silentBmcs");
-        AtomicBoolean busy = (AtomicBoolean) ReflectionTestUtils.getField(silentBmcs, "busy");
-        await().atMost(Duration.ofMinutes(1)).until(() -> busy.compareAndSet(false, true));
-        ReflectionTestUtils.invokeMethod(silentBmcs, "probeAll");
+        time.pass(Duration.ofSeconds(10));
+        new Ups(beans, port).poll();
     }
 
     private List<String> alarms(String run) {

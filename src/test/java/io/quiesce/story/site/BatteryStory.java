@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.Ups;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -59,14 +60,16 @@ abstract class BatteryStory extends SiteStory {
     }
 
     void untilUnlocked(StoryRun run) {
-        unattended(
-                run,
-                "the end of all runs",
-                () -> lockedClusters().isEmpty()
-                        && jdbc.sql("select * from yielding_run")
-                                .query()
-                                .listOfRows()
-                                .isEmpty());
+        unattended(run, "the end of all runs", () -> lockedClusters().isEmpty());
+    }
+
+    /** Lets the timers work for some minutes with nobody there, whether or not a run waits for a time. */
+    void passUnattended(int minutes) {
+        for (int half = 0; half < 2 * minutes; half++) {
+            time.pass(Duration.ofSeconds(30));
+            ups.poll();
+        }
+        time.runWhatIsDue();
     }
 
     StoryRun holderOf(String cluster) {

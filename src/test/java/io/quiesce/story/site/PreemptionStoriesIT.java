@@ -8,6 +8,7 @@ import io.quiesce.core.command.Output;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.ScriptedCluster;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.Map;
@@ -90,6 +91,24 @@ class PreemptionStoriesIT extends BatteryStory {
         assertThat(hosts.apps.stops()).doesNotContain("db-1");
         assertThat(hosts.apps.off()).containsExactly("db-2");
         assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
+    }
+
+    @Test
+    void aHostThatWasLeftOutGoesDownWhenItsPatchEnds() {
+        ups.approveInAdvance("cluster=hosts" + GO_ON);
+        StoryRun series = patching();
+        hosts.apps.on("job=.*", (node, line) -> ScriptedCluster.prints(patchHangs.get() ? "running" : "ended"));
+        ups.report("hosts");
+        untilUnlocked(series);
+        assertThat(ups.report("hosts").path("repeat").asBoolean()).isTrue();
+        time.pass(Duration.ofMinutes(40));
+        assertThat(hosts.apps.off()).containsExactly("db-2");
+
+        patchHangs.set(false);
+        passUnattended(2);
+
+        assertThat(hosts.apps.off()).containsExactly("db-1", "db-2");
+        assertThat(ups.stateAfterReport("hosts")).isEqualTo("off");
     }
 
     @Test

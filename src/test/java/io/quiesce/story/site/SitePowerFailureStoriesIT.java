@@ -1,7 +1,6 @@
 package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.automation.schedule.Readinesses;
@@ -19,14 +18,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.ApplicationContext;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails for a site, or for a cluster of a stack without Java. */
 class SitePowerFailureStoriesIT extends BatteryStory {
-
-    @Autowired
-    private ApplicationContext beans;
 
     @Autowired
     private ReadOnlyStarts starts;
@@ -82,17 +76,15 @@ class SitePowerFailureStoriesIT extends BatteryStory {
     }
 
     @Test
-    void aReportApprovesAPlanThatWaitsAlready() {
-        ups.approveInAdvance("cluster=hosts");
-        StoryRun run = storyOf(Run.start(port, "hosts-shutdown", Map.of("cluster", "hosts", "reason", "work"))
-                .id());
-        run.asks(PLAN);
+    void aReportRejectsADraftAndMakesItsOwnPlan() {
+        ups.approveInAdvance("cluster=hosts" + GO_ON);
+        StoryRun draft = startOn("hosts", "hosts-shutdown", Map.of("leaveOut", "db-1"));
+        draft.asks(PLAN);
 
-        assertThat(ups.stateAfterReport("hosts")).isEqualTo("running");
-        ups.poll();
+        report("hosts").endsAt("End_HostsAreOff");
 
-        run.endsAt("End_HostsAreOff");
-        assertThat(run.decisions()).containsExactly("approver approve");
+        assertThat(draft.decisions()).containsExactly("powersupply reject");
+        assertThat(hosts.apps.off()).containsExactly("db-1", "db-2");
     }
 
     @Test
@@ -134,12 +126,12 @@ class SitePowerFailureStoriesIT extends BatteryStory {
         assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
 
         runOf(run.approve(), "hosts").asks("Task_ResolveFailure");
-        assertThat(ups.stateAfterReport("ceph")).isEqualTo("running");
+        assertThat(ups.report("ceph").path("run").asText()).isEqualTo(run.id());
         assertThat(run.column("select subject from matter where kind = 'ALARM' and root_id = ?"))
                 .hasSize(1);
 
         assertThat(control.skip(run.id(), "ceph", "operator", "still needed")).isEmpty();
-        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
+        assertThat(ups.report("ceph").path("run").asText()).isEmpty();
     }
 
     @Test
@@ -180,10 +172,8 @@ class SitePowerFailureStoriesIT extends BatteryStory {
         ups.poll();
 
         hosts.ceph.fix("ce-2", Fault.BMC_DEAD);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
-            ReflectionTestUtils.invokeMethod(beans.getBean("silentBmcs"), "schedule");
-            return !first.decisions().isEmpty();
-        });
+        time.pass(Duration.ofSeconds(10));
+        ups.poll();
 
         assertThat(first.decisions()).containsExactly("powersupply reject");
         storyOf(jdbc.sql("select root_id from lease where lock_key = 'campus'")

@@ -144,6 +144,11 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
+    public Set<String> nodesWithDataAtStake(String runId) {
+        return owed.getObject().notYetFlushed(runId);
+    }
+
+    @Override
     public void keepCautions(String runId) {
         owed.getObject().keepCautions(runId);
     }

@@ -10,6 +10,8 @@ import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
@@ -17,8 +19,10 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.DeleteSnapshots;
+import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
@@ -27,12 +31,14 @@ import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.steps.support.RunValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -49,6 +55,8 @@ public final class OutstandingOfShutdown {
     private final Drains drains;
     private final Cautions cautions;
     private final NodeReboots reboots;
+    private final RunValues values;
+    private final Plans stored;
 
     OutstandingOfShutdown(
             NewPlans plans,
@@ -58,7 +66,9 @@ public final class OutstandingOfShutdown {
             Decisions decisions,
             Drains drains,
             Cautions cautions,
-            NodeReboots reboots) {
+            NodeReboots reboots,
+            RunValues values,
+            Plans stored) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
@@ -67,6 +77,8 @@ public final class OutstandingOfShutdown {
         this.drains = drains;
         this.cautions = cautions;
         this.reboots = reboots;
+        this.values = values;
+        this.stored = stored;
     }
 
     public List<Debt> of(String runId) {
@@ -74,6 +86,28 @@ public final class OutstandingOfShutdown {
         plan(runId).ifPresent(plan -> debts.addAll(debtsOfPlan(runId, plan)));
         Debt.of(DebtKind.PROBE_FILES, healthRecords.of(runId).probed()).ifPresent(debts::add);
         return debts;
+    }
+
+    /** Returns the nodes with guests or volumes, until a flush has brought all writes into the backend. */
+    public Set<String> notYetFlushed(String runId) {
+        boolean isFlushed =
+                lastSample(runId).filter(sample -> sample.left() == 0).isPresent()
+                        && records.of(runId).secondFlush() != SecondFlushState.DUE;
+        if (isFlushed
+                || stored.of(runId)
+                        .map(StoredPlan::survey)
+                        .filter(Step.beanOf(SurveyEnvironment.class)::equals)
+                        .isEmpty()) {
+            return Set.of();
+        }
+        ShutdownPlan plan =
+                plans.latest(runId, SurveyedShutdown.class).orElseThrow().plan();
+        return Stream.concat(
+                        plan.machines().stream().map(MachineToStop::node),
+                        plan.pools().stream()
+                                .filter(pool -> !pool.volumes().isEmpty())
+                                .map(PoolToFlush::node))
+                .collect(Collectors.toSet());
     }
 
     private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
@@ -94,11 +128,17 @@ public final class OutstandingOfShutdown {
     }
 
     private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
+        Set<String> notDeleted = new TreeSet<>(decisions.skipped(runId, Set.of(Step.beanOf(DeleteSnapshots.class))));
+        List<String> lost = values.lost(runId);
+        plan.pools().stream()
+                .filter(pool -> lost.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .forEach(notDeleted::add);
         return new OutstandingAtEnd(
                 plan,
                 records.of(runId),
                 decisions.skipped(runId, Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class))),
-                decisions.skipped(runId, Set.of(Step.beanOf(DeleteSnapshots.class))));
+                notDeleted);
     }
 
     /** Returns what the run left unflushed when it powered nodes off. */

@@ -14,6 +14,7 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.machines.BatteryPlans;
+import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,9 +52,11 @@ public final class PowerOffSelection {
             ShutdownPlan plan, ShutdownRecord record, Decisions decisions, StepContext context) {
         Set<String> leftOn = plan.ofOneServer() ? Set.of() : leftOn(decisions, context.runId());
         Set<String> keptOn = keptOn(context);
+        LeaveOut leaveOut = LeaveOut.of(context.lease());
         return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
                 .filter(node -> !record.isStopped(node.node())
                         && !leftOn.contains(node.node())
+                        && !leaveOut.has(node.node())
                         && !keptOn.contains(node.node()))
                 .toList();
     }

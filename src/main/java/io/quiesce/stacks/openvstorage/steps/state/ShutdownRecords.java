@@ -6,6 +6,7 @@ import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ public final class ShutdownRecords {
 
     private final RunMemos memos;
     private final Decisions decisions;
+    private final RunValues values;
     private final RecordPerRun<ShutdownRecord> records;
 
     /** The record of a run, and when it was begun. */
@@ -49,6 +51,7 @@ public final class ShutdownRecords {
     ShutdownRecords(RunMemos memos, Decisions decisions, Leases leases) {
         this.memos = memos;
         this.decisions = decisions;
+        this.values = new RunValues(memos, leases);
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
@@ -57,7 +60,10 @@ public final class ShutdownRecords {
     }
 
     private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
-        return stored.withLeftOut(List.copyOf(decisions.skipped(runId, LEAVING_OUT)));
+        // the run of another stack must keep its empty record
+        List<String> lost = stored.equals(ShutdownRecord.EMPTY) ? List.of() : values.lost(runId);
+        return stored.withLeftOut(List.copyOf(decisions.skipped(runId, LEAVING_OUT)))
+                .withLeftOut(lost);
     }
 
     public void change(String runId, UnaryOperator<ShutdownRecord> change) {

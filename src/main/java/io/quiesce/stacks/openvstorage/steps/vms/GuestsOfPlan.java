@@ -14,12 +14,14 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /** Lists and stops the virtual machines on the nodes of the approved plan, except on nodes that people skipped. */
@@ -55,7 +57,14 @@ public final class GuestsOfPlan {
     }
 
     RunningGuests read(ShutdownPlan plan, StepContext context) {
-        return RunningGuests.read(plan, decisions.skipped(context.runId(), STEPS)::contains, context);
+        return RunningGuests.read(plan, leftOut(context)::contains, context);
+    }
+
+    /** On battery, a node may have been left out after the plan was made. */
+    private Set<String> leftOut(StepContext context) {
+        Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), STEPS));
+        nodes.addAll(LeaveOut.of(context.lease()).names());
+        return nodes;
     }
 
     /** Asks the guests to shut down that run again after the drain. */
@@ -65,7 +74,7 @@ public final class GuestsOfPlan {
 
     /** Notes which of the guests that were asked to stop are off now. */
     public void noteStopped(StepContext context, ShutdownPlan plan, RunningGuests machines) {
-        Set<String> skipped = decisions.skipped(context.runId(), STEPS);
+        Set<String> skipped = leftOut(context);
         List<Target> read = RunningGuests.nodes(plan, skipped::contains);
         changes.seenOff(
                 context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));

@@ -1,0 +1,134 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.powerfailure.BatteryMove.Kind;
+import io.quiesce.automation.powerfailure.Situation.Shutdown;
+import io.quiesce.automation.powerfailure.Situation.Stage;
+import io.quiesce.core.command.Target;
+import io.quiesce.steps.machines.HostWatch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Applies {@link BatteryPolicy} to a power failure until it says to wait. Runs each second, and at each report. */
+@Component
+final class BatteryLoop {
+
+    private static final Duration PROBE_EVERY = Duration.ofSeconds(10);
+    private static final Duration PROBE_LATER_EVERY = Duration.ofMinutes(1);
+    private static final int MAX_MOVES = 50;
+
+    /** Keeps a report and the timer from probing the same hosts. The database keeps engines apart. */
+    private final Map<String, Object> monitors = new ConcurrentHashMap<>();
+
+    private final PowerFailureRows failures;
+    private final PowerFailureRuns runs;
+    private final SituationReader situations;
+    private final BatteryMoves moves;
+    private final Preemption preemption;
+    private final ShutdownRuns shutdowns;
+    private final HostWatch watch;
+    private final PowerAlarms alarms;
+
+    BatteryLoop(
+            PowerFailureRows failures,
+            PowerFailureRuns runs,
+            SituationReader situations,
+            BatteryMoves moves,
+            Preemption preemption,
+            ShutdownRuns shutdowns,
+            HostWatch watch,
+            PowerAlarms alarms) {
+        this.failures = failures;
+        this.runs = runs;
+        this.situations = situations;
+        this.moves = moves;
+        this.preemption = preemption;
+        this.shutdowns = shutdowns;
+        this.watch = watch;
+        this.alarms = alarms;
+    }
+
+    /** Returns the clusters and sites for which something may be left to do. */
+    List<String> open() {
+        return Stream.concat(
+                        failures.unsettled().stream().map(PowerFailure::cluster),
+                        runs.yielding().stream().map(PowerFailureRuns.Yielding::reported))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the answer to a report; empty if there is nothing to do, or if other engines kept coming in between. */
+    Optional<PowerReportOutcome> run(String name, boolean isReport) {
+        synchronized (monitors.computeIfAbsent(name, any -> new Object())) {
+            Optional<PowerReportOutcome> answer = Optional.empty();
+            boolean hasProbed = false;
+            for (int round = 0; round < MAX_MOVES; round++) {
+                preemption.advance(name);
+                Situation facts = failures.of(name)
+                        .filter(failure -> isReport || !failure.isSettled())
+                        .map(situations::of)
+                        .orElse(null);
+                if (facts == null) {
+                    break;
+                }
+                BatteryMove move = BatteryPolicy.next(facts);
+                // no move but a wait rests on an earlier probe
+                if (!hasProbed
+                        && facts.failure().isOngoing(facts.now())
+                        && (isReport || move.kind() != Kind.WAIT || isProbeDue(facts))) {
+                    probe(facts);
+                    hasProbed = true;
+                    continue;
+                }
+                Optional<BatteryMove> made =
+                        move.kind() == Kind.WAIT && !facts.failure().isSettled()
+                                ? Optional.of(move)
+                                : moves.make(move, facts);
+                answer = answer.or(() -> made.flatMap(BatteryMove::answer));
+                if (made.filter(last -> last.kind() == Kind.WAIT || last.kind().settles())
+                        .isPresent()) {
+                    boolean isOfSite =
+                            facts.running().filter(Shutdown::isOfSite).isPresent();
+                    answer.filter(any -> isReport || move.kind() == Kind.START)
+                            .ifPresent(outcome -> alarms.answered(facts.failure(), outcome, isOfSite));
+                    break;
+                }
+            }
+            return answer;
+        }
+    }
+
+    private boolean isProbeDue(Situation facts) {
+        boolean isFresh = BatteryPolicy.isFresh(facts.failure(), facts.now());
+        return watch.isOlderThan(facts.failure().cluster(), isFresh ? PROBE_EVERY : PROBE_LATER_EVERY);
+    }
+
+    private void probe(Situation facts) {
+        PowerFailure failure = facts.failure();
+        String name = failure.cluster();
+        Optional<Shutdown> shutdown = facts.running().or(facts::ended);
+        List<Target> bmcs = facts.questions().stream()
+                .flatMap(question -> question.plan().stream())
+                .flatMap(plan -> plan.silentBmcs().stream())
+                .toList();
+        boolean needsAll = facts.running()
+                .map(run -> !bmcs.isEmpty() || (facts.goesOn() && run.stage() == Stage.APPROVED))
+                .orElse(shutdown.isPresent());
+        Instant since = shutdown.map(Shutdown::since)
+                .filter(failure.failedAt()::isAfter)
+                .orElse(failure.failedAt());
+        HostWatch.Scope scope = new HostWatch.Scope(
+                shutdowns.clustersOf(name),
+                shutdowns.includesBackend(name),
+                needsAll,
+                since,
+                bmcs,
+                runs.bootRequests(failure));
+        watch.probe(name, scope, shutdown.map(Shutdown::run), failure.reportedBy());
+    }
+}

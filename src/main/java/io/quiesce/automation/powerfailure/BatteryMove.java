@@ -1,0 +1,65 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What {@link BatteryPolicy} has decided.
+ *
+ * @param run the run that it concerns; empty if there is none
+ * @param answer what a report is told; empty if the next move says that
+ */
+record BatteryMove(
+        Kind kind, String run, Optional<Question> question, List<Target> hosts, Optional<PowerReportOutcome> answer) {
+
+    enum Kind {
+        WAIT,
+        /** Does nothing more until the next report. */
+        DONE,
+        /** Like {@link #DONE}, and nothing more is approved or left out. */
+        DOUBT,
+        /** Counts the last report as the first of a new failure. */
+        NEW_FAILURE,
+        END_RUN,
+        START,
+        JOIN,
+        JOIN_WITH_ALARM,
+        APPROVE,
+        REJECT,
+        PLAN_AFRESH,
+        LEAVE_OUT,
+        RETRY,
+        /** Gives the cluster of a host that was left out another turn in the run of its site. */
+        REPEAT_TURN,
+        TELL_PEOPLE;
+
+        boolean settles() {
+            return this == DONE || this == DOUBT;
+        }
+
+        BatteryMove of(String run) {
+            return of(run, List.of());
+        }
+
+        BatteryMove of(String run, List<Target> hosts) {
+            return new BatteryMove(this, run, Optional.empty(), hosts, Optional.empty());
+        }
+
+        BatteryMove of(String run, Question question) {
+            return new BatteryMove(this, run, Optional.of(question), List.of(), Optional.empty());
+        }
+    }
+
+    BatteryMove saying(Situation now, ReportState state, String text) {
+        return saying(now, state, text, state == ReportState.refused);
+    }
+
+    BatteryMove saying(Situation now, ReportState state, String text, boolean repeat) {
+        var outcome = new PowerReportOutcome(now.failure().cluster(), state, run, Finding.abridged(text), repeat);
+        return new BatteryMove(kind, run, question, hosts, Optional.of(outcome));
+    }
+}

@@ -1,0 +1,166 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.powerfailure.BatteryMove.Kind;
+import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
+import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.series.SeriesControl;
+import io.quiesce.steps.machines.LeftOutHosts;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Makes a move in one transaction, and only if no report and no other engine has come in between. */
+@Component
+final class BatteryMoves {
+
+    private static final Logger log = LoggerFactory.getLogger(BatteryMoves.class);
+
+    private final PowerFailureRows failures;
+    private final PowerFailureRuns runs;
+    private final ShutdownRuns shutdowns;
+    private final Preemption preemption;
+    private final ApprovalInAdvance rule;
+    private final OnBehalf onBehalf;
+    private final LeftOutHosts leftOut;
+    private final ChildRuns children;
+    private final SeriesControl series;
+    private final PowerAlarms alarms;
+    private final TransactionTemplate transaction;
+
+    BatteryMoves(
+            PowerFailureRows failures,
+            PowerFailureRuns runs,
+            ShutdownRuns shutdowns,
+            Preemption preemption,
+            ApprovalInAdvance rule,
+            OnBehalf onBehalf,
+            LeftOutHosts leftOut,
+            ChildRuns children,
+            SeriesControl series,
+            PowerAlarms alarms,
+            TransactionTemplate transaction) {
+        this.failures = failures;
+        this.runs = runs;
+        this.shutdowns = shutdowns;
+        this.preemption = preemption;
+        this.rule = rule;
+        this.onBehalf = onBehalf;
+        this.leftOut = leftOut;
+        this.children = children;
+        this.series = series;
+        this.alarms = alarms;
+        this.transaction = transaction;
+    }
+
+    /** Returns the move as it was made; empty if the facts are outdated. A move that fails is left to people. */
+    Optional<BatteryMove> make(BatteryMove move, Situation facts) {
+        try {
+            return Optional.ofNullable(transaction.execute(
+                    status -> failures.claim(facts.failure(), move.kind().settles()) ? apply(move, facts) : null));
+        } catch (RuntimeException e) {
+            if (TransientErrors.isTransient(e) || e instanceof DuplicateKeyException) {
+                return Optional.empty();
+            }
+            String why = RequestRefused.among(e).map(RequestRefused::getMessage).orElse(e.toString());
+            log.warn(
+                    "the move {} for the power failure of '{}' failed: {}",
+                    move.kind(),
+                    facts.failure().cluster(),
+                    why);
+            if (move.kind() != Kind.TELL_PEOPLE
+                    && move.question().isPresent()
+                    && !task(move).isTold()) {
+                var asked = new Question(task(move), move.question().get().cluster(), why, Optional.empty(), false);
+                return make(Kind.TELL_PEOPLE.of(move.run(), asked), facts);
+            }
+            Kind instead = move.kind() == Kind.START ? Kind.DONE : Kind.WAIT;
+            BatteryMove refusal = instead.of(move.run()).saying(facts, ReportState.refused, why);
+            return instead.settles() ? make(refusal, facts) : Optional.of(refusal);
+        }
+    }
+
+    private BatteryMove apply(BatteryMove move, Situation facts) {
+        PowerFailure failure = facts.failure();
+        String run = move.run();
+        switch (move.kind()) {
+            case WAIT, DONE -> {}
+            case DOUBT -> {
+                failures.doubt(failure);
+                alarms.failureIsInDoubt(run, failure, facts.ended().isPresent());
+            }
+            case NEW_FAILURE -> failures.renew(failure.cluster());
+            case END_RUN -> preemption.begin(run, failure);
+            case START -> {
+                String started = start(failure, 0);
+                alarms.shutdownBegins(started, failure.cluster());
+                return Kind.START.of(started).saying(facts, ReportState.started, "The shutdown has begun.", true);
+            }
+            case JOIN -> runs.join(run, failure, false, 0);
+            case JOIN_WITH_ALARM -> {
+                runs.join(run, failure, false, 0);
+                runs.tellAgain(run);
+                alarms.shutdownIsOnItsWay(run, failure);
+            }
+            case APPROVE ->
+                onBehalf.approve(
+                        task(move).id(),
+                        rule.covering(task(move).run())
+                                .orElseThrow(() -> RequestRefused.notNow("The approval in advance no longer holds.")));
+            case REJECT ->
+                answer(
+                        move,
+                        failure,
+                        "reject",
+                        failure.backAt() == null
+                                ? "No power failure has been reported for six hours."
+                                : "The power is back, as %s reported.".formatted(failure.reportedBy()));
+            case PLAN_AFRESH -> {
+                return planAfresh(move, facts);
+            }
+            case LEAVE_OUT -> leftOut.goOnWithout(run, move.hosts());
+            case RETRY ->
+                answer(move, failure, Decision.RETRY, "The power fails. The run goes on without a silent host.");
+            case REPEAT_TURN -> leftOut.repeatTurns(run, move.hosts());
+            case TELL_PEOPLE -> {
+                runs.told(run, task(move));
+                alarms.shutdownAsks(move.question().orElseThrow(), failure);
+            }
+        }
+        return move;
+    }
+
+    private BatteryMove planAfresh(BatteryMove move, Situation facts) {
+        Question plan = move.question().orElseThrow();
+        answer(move, facts.failure(), "reject", "The power is still out. Quiesce makes a new plan in a new run.");
+        Optional<ChildRun> child = children.of(plan.task().run());
+        child.ifPresent(series::repeat);
+        String run = child.isPresent()
+                ? move.run()
+                : start(facts.failure(), facts.running().orElseThrow().replaced() + 1);
+        String text = "The plan for %s is being made again. %s".formatted(plan.cluster(), plan.cause());
+        return Kind.PLAN_AFRESH.of(run).saying(facts, ReportState.refused, text.strip());
+    }
+
+    private String start(PowerFailure failure, int replaced) {
+        String run = shutdowns.start(failure.cluster(), failure.reportedBy(), failure.failedAt());
+        runs.join(run, failure, true, replaced);
+        return run;
+    }
+
+    private void answer(BatteryMove move, PowerFailure failure, String choice, String comment) {
+        onBehalf.answer(task(move).id(), choice, failure.reportedBy(), comment);
+    }
+
+    private static OpenTask task(BatteryMove move) {
+        return move.question().orElseThrow().task();
+    }
+}

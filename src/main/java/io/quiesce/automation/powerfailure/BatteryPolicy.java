@@ -1,0 +1,337 @@
+package io.quiesce.automation.powerfailure;
+
+import static io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState.ignored;
+import static io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState.off;
+import static io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState.refused;
+import static io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState.running;
+
+import io.quiesce.automation.powerfailure.BatteryMove.Kind;
+import io.quiesce.automation.powerfailure.PowerFailureRuns.Link;
+import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
+import io.quiesce.automation.powerfailure.Situation.Holder;
+import io.quiesce.automation.powerfailure.Situation.Host;
+import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.automation.powerfailure.Situation.Shutdown;
+import io.quiesce.automation.powerfailure.Situation.Stage;
+import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
+import io.quiesce.core.command.Target;
+import io.quiesce.steps.machines.HostPart;
+import io.quiesce.steps.machines.WatchedHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides the next move during a power failure. Pure: {@link BatteryLoop} gathers the facts and applies the move. */
+final class BatteryPolicy {
+
+    /** An older report begins no shutdown without a person, and is not believed after a restart of Quiesce. */
+    static final Duration FRESH = Duration.ofMinutes(30);
+
+    /** How long a run may take to put its node back, or to finish a change. */
+    private static final Duration GRACE = Duration.ofMinutes(5);
+
+    /** A plan is made again at most this often, and a report within this time of the last one raises no alarm. */
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    /** A live host may miss a probe or two. */
+    private static final Duration SILENCE = Duration.ofSeconds(20);
+
+    /** Limits the new runs that a BMC causes by answering only now and then. */
+    private static final int MAX_REPLACED_FOR_BMC = 3;
+
+    static final String OVER = "The power was reported back. This report repeats an earlier one, and starts nothing.";
+    static final String IN_DOUBT =
+            "The power may be back: the hosts have booted since the last report, or Quiesce was restarted long after it.";
+    private static final String STOPPED = "The shutdown for this power failure was stopped. A repeated report starts no"
+            + " other. Start one by hand, or report first that the power is back.";
+    private static final String SWITCHED_ON =
+            "The cluster was shut down or restarted since the last report. Only a new report starts a shutdown.";
+    private static final String ENDING =
+            "The run %s is being ended, which takes about five minutes at most. Then the shutdown begins by itself.";
+
+    private final Situation facts;
+    private final PowerFailure failure;
+    private final List<WatchedHost> seen;
+    private final boolean isStopped;
+
+    private BatteryPolicy(Situation facts) {
+        this.facts = facts;
+        this.failure = facts.failure();
+        this.seen = facts.hosts().stream().map(Host::seen).toList();
+        this.isStopped =
+                facts.ended().filter(last -> last.stage() == Stage.STOPPED).isPresent();
+    }
+
+    static BatteryMove next(Situation facts) {
+        return new BatteryPolicy(facts).next();
+    }
+
+    private BatteryMove next() {
+        if (!failure.isOngoing(facts.now())) {
+            return whenOver();
+        }
+        if (isInDoubt(failure, facts.engineStart(), seen)) {
+            return Kind.DOUBT.of(facts.running().map(Shutdown::run).orElse("")).saying(facts, ignored, IN_DOUBT);
+        }
+        if (hasClusterBooted(seen, failure.failedAt())) {
+            return Kind.NEW_FAILURE.of("");
+        }
+        return facts.running()
+                .map(this::during)
+                .or(() -> facts.ended().map(this::after))
+                .orElseGet(this::before);
+    }
+
+    static boolean isInDoubt(PowerFailure failure, Instant engineStart, List<WatchedHost> hosts) {
+        return failure.isInDoubt() || !isFresh(failure, engineStart) || hasClusterBooted(hosts, failure.reportedAt());
+    }
+
+    static boolean isFresh(PowerFailure failure, Instant time) {
+        return !time.isAfter(failure.reportedAt().plus(FRESH));
+    }
+
+    /** Whether all answering hosts of some cluster have booted since then, and not only because Quiesce asked them to. */
+    private static boolean hasClusterBooted(List<WatchedHost> hosts, Instant since) {
+        Set<String> stayedUp = hosts.stream()
+                .filter(host -> host.isUpSince(since))
+                .map(host -> host.target().cluster())
+                .collect(Collectors.toSet());
+        return hosts.stream()
+                .anyMatch(host -> host.hasBootedByItself(since)
+                        && !stayedUp.contains(host.target().cluster()));
+    }
+
+    /** Only Quiesce's own plan is rejected. An approved shutdown goes on. */
+    private BatteryMove whenOver() {
+        Optional<String> own = facts.running()
+                .filter(run -> run.isOwn() && run.stage() == Stage.UNAPPROVED)
+                .map(Shutdown::run);
+        return facts.questions().stream()
+                .filter(question -> question.task().isPlan()
+                        && own.equals(Optional.of(question.task().run())))
+                .map(plan -> Kind.REJECT.of(own.orElseThrow(), plan))
+                .findFirst()
+                .orElse((own.isPresent() ? Kind.WAIT : Kind.DONE).of("").saying(facts, ignored, OVER));
+    }
+
+    private BatteryMove before() {
+        if (facts.startedSince().stream().anyMatch(runbook -> runbook.contains("-restart"))) {
+            return Kind.DONE.of("").saying(facts, ignored, SWITCHED_ON);
+        }
+        return clearWay().or(() -> ifOff("", host -> host.seen().isProvedOff())).orElse(Kind.START.of(""));
+    }
+
+    /** Without an approval in advance no run is ended. A site does not wait for the runs of its clusters. */
+    private Optional<BatteryMove> clearWay() {
+        List<Holder> holders = facts.approval().isPresent() ? facts.holders() : List.of();
+        return holders.stream()
+                .filter(holder -> !holder.yields())
+                .map(holder -> Kind.END_RUN.of(holder.run()))
+                .findFirst()
+                .or(() -> holders.stream()
+                        .filter(Holder::blocksStart)
+                        .map(holder -> Kind.WAIT.of("").saying(facts, refused, ENDING.formatted(holder.run())))
+                        .findFirst());
+    }
+
+    /** A run that yields may still be switching a host on. */
+    private Optional<BatteryMove> ifOff(String run, Predicate<Host> isOff) {
+        List<Host> going = facts.hosts(host -> host.seen().goesOff());
+        return going.isEmpty()
+                        || !going.stream().allMatch(isOff)
+                        || facts.holders().stream().anyMatch(Holder::yields)
+                ? Optional.empty()
+                : Optional.of(Kind.DONE.of(run).saying(facts, off, "The cluster is off already."));
+    }
+
+    private BatteryMove during(Shutdown shutdown) {
+        String run = shutdown.run();
+        if (shutdown.isOfSite()) {
+            return progress(Kind.DONE, shutdown, "The shutdown of its site is on its way.");
+        }
+        boolean isDraft = shutdown.stage() == Stage.UNAPPROVED && !shutdown.isOwn();
+        if (isDraft && isStopped) {
+            return Kind.DONE.of(run).saying(facts, ignored, STOPPED);
+        }
+        if (facts.approval().isPresent() && (isDraft || isOutdated(shutdown))) {
+            return Kind.END_RUN.of(run);
+        }
+        Instant joinedAt = shutdown.link()
+                .filter(link -> link.belongsTo(failure))
+                .map(Link::reportedAt)
+                .orElse(Instant.EPOCH);
+        if (joinedAt.isBefore(failure.reportedAt())) {
+            return (joinedAt.plus(PAUSE).isAfter(failure.reportedAt()) ? Kind.JOIN : Kind.JOIN_WITH_ALARM).of(run);
+        }
+        return clearWay()
+                .filter(any -> shutdown.isOwn())
+                .or(() -> facts.goesOn() ? aboutHosts(run) : Optional.empty())
+                .or(() -> facts.questions().stream()
+                        .map(question -> answer(shutdown, question).of(run, question))
+                        .filter(move -> move.kind() != Kind.WAIT)
+                        .findFirst())
+                .orElseGet(() -> progress(Kind.WAIT, shutdown, "A shutdown is on its way already."));
+    }
+
+    /** The battery has run out under this shutdown, and none of the hosts that it works on has stayed up. */
+    private boolean isOutdated(Shutdown shutdown) {
+        return hasClusterBooted(seen, shutdown.since())
+                && facts.hosts(host -> host.part().isWorkedOn() && host.seen().isUpSince(shutdown.since()))
+                        .isEmpty();
+    }
+
+    /** If no host answers at all, it may be Quiesce that has lost its network. */
+    private Optional<BatteryMove> aboutHosts(String run) {
+        boolean hasNetwork = seen.stream().anyMatch(host -> host.answers() || host.isProvedOff());
+        List<Host> dead = facts.hosts(host -> host.part() == HostPart.DISPENSABLE
+                && (host.seen().isProvedOff()
+                        || (hasNetwork && host.seen().silence().compareTo(SILENCE) >= 0)));
+        List<Host> ready = facts.hosts(host -> host.part() == HostPart.LEFT_BEHIND
+                && isOn(host)
+                && !host.seen().isPatching());
+        return Stream.of(Kind.LEAVE_OUT.of(run, targets(dead)), Kind.REPEAT_TURN.of(run, targets(ready)))
+                .filter(move -> !move.hosts().isEmpty())
+                .findFirst();
+    }
+
+    private Kind answer(Shutdown shutdown, Question question) {
+        OpenTask task = question.task();
+        Kind byPeople = task.isTold() ? Kind.WAIT : Kind.TELL_PEOPLE;
+        if (question.plan().isEmpty()) {
+            return facts.goesOn() && question.isAboutLeftOut() && !task.isClaimed() ? Kind.RETRY : byPeople;
+        }
+        WaitingPlan plan = question.plan().get();
+        boolean isFromBefore = plan.madeAt().isBefore(failure.failedAt());
+        if (facts.approval().isPresent()
+                && (isFromBefore || plan.hasChanged())
+                && !(task.isClaimed() && shutdown.isOwn())) {
+            return Kind.PLAN_AFRESH;
+        }
+        if (plan.isCovered() && !isFromBefore && !task.isTold()) {
+            return Kind.APPROVE;
+        }
+        boolean mayReplace = (shutdown.isOwn() || facts.approval().isPresent())
+                && !task.isClaimed()
+                && isFresh(failure, facts.now());
+        return mayReplace && task.isTold() && mayHaveImproved(plan, shutdown) ? Kind.PLAN_AFRESH : byPeople;
+    }
+
+    /** A management network is often slow just after the switch to battery. */
+    private boolean mayHaveImproved(WaitingPlan plan, Shutdown shutdown) {
+        Instant due = plan.madeAt().plus(PAUSE);
+        boolean bmcsAnswer = !plan.silentBmcs().isEmpty()
+                && targets(facts.hosts(host -> host.seen().hasBmcAnswered())).containsAll(plan.silentBmcs());
+        return (facts.goesOn() && !facts.now().isBefore(due))
+                || (plan.isBlocked() && !failure.reportedAt().isBefore(due))
+                || (bmcsAnswer && facts.approval().isPresent() && shutdown.replaced() < MAX_REPLACED_FOR_BMC);
+    }
+
+    private BatteryMove progress(Kind kind, Shutdown shutdown, String text) {
+        BatteryMove move = kind.of(shutdown.run());
+        if (!facts.questions().isEmpty()) {
+            return move.saying(
+                    facts,
+                    refused,
+                    facts.questions().stream()
+                            .map(question -> "The %s %s waits for a person. %s"
+                                    .formatted(
+                                            question.task().isPlan() ? "plan for" : "shutdown of",
+                                            question.cluster(),
+                                            question.cause()))
+                            .collect(Collectors.joining(" ")));
+        }
+        boolean isUnapproved = shutdown.stage() == Stage.UNAPPROVED;
+        return isUnapproved && shutdown.replaced() > 0
+                ? move.saying(facts, refused, "The last plan could not be approved, and is being made again.")
+                : move.saying(facts, running, text, isUnapproved || !leftOn().isEmpty());
+    }
+
+    /** Once a shutdown has ended, only the hosts that it left out go down without a new report. */
+    private BatteryMove after(Shutdown last) {
+        String run = last.run();
+        if (isStopped || !facts.startedSince().isEmpty()) {
+            return Kind.DONE.of(run).saying(facts, ignored, isStopped ? STOPPED : SWITCHED_ON);
+        }
+        boolean isReportedAgain = failure.reportedAt().isAfter(last.since());
+        List<Host> othersOn = facts.hosts(host -> isOn(host) && !host.part().isLeftOut());
+        if (othersOn.stream()
+                .anyMatch(host -> leftOn().isEmpty() || !host.seen().isUpSince(last.since()))) {
+            return isReportedAgain ? Kind.NEW_FAILURE.of("") : Kind.DONE.of(run).saying(facts, ignored, SWITCHED_ON);
+        }
+        if (leftOn().stream().anyMatch(host -> !host.seen().isPatching())) {
+            return clearWay().orElse(Kind.START.of(""));
+        }
+        // without a BMC's word, silence counts only for the hosts that were told to go off
+        return clearWay()
+                .filter(any -> isReportedAgain)
+                .or(() -> ifOff(
+                        run,
+                        host -> host.seen().isProvedOff()
+                                || (host.seen().isDown() && !host.part().isLeftOut())))
+                .orElseGet(() -> leftOn().isEmpty()
+                        ? (isFresh(failure, facts.now()) ? Kind.WAIT : Kind.DONE)
+                                .of(run)
+                                .saying(facts, refused, "No host answers, but not all are known to be off.")
+                        : Kind.WAIT
+                                .of(run)
+                                .saying(
+                                        facts,
+                                        running,
+                                        "A host that was left out is shut down when its patch ends.",
+                                        true));
+    }
+
+    private List<Host> leftOn() {
+        return facts.hosts(host -> isOn(host) && host.part().isLeftOut());
+    }
+
+    private static boolean isOn(Host host) {
+        return host.seen().goesOff() && host.seen().answers();
+    }
+
+    private static List<Target> targets(List<Host> hosts) {
+        return hosts.stream().map(host -> host.seen().target()).toList();
+    }
+
+    /** What {@link Kind#END_RUN} does now. A skip lets the run put its node back without a patch or reboot. */
+    enum Yield {
+        WAIT,
+        SKIP,
+        ABORT
+    }
+
+    /**
+     * A run that has to yield, or one child of it.
+     *
+     * @param isOnNode whether the run is about single nodes, and not about the whole cluster
+     * @param isChanging whether one of its changes has not been seen to end
+     * @param isRefused whether it asks because its next disruption was refused for the power failure
+     * @param reboots whether its diagram puts the node back if that disruption is skipped
+     */
+    record Worker(
+            boolean isOnNode,
+            boolean hasChanged,
+            boolean isChanging,
+            boolean asks,
+            boolean isRefused,
+            boolean reboots) {}
+
+    /** @param isUrgent whether the failure is neither over nor in doubt */
+    static Yield howToEnd(Worker worker, Duration waited, boolean isUrgent) {
+        if (!worker.hasChanged() || (isUrgent && waited.compareTo(GRACE) >= 0)) {
+            return Yield.ABORT;
+        }
+        if (worker.isRefused()) {
+            // a yielding run stays refused when the power is back, so a retry cannot help
+            return worker.reboots() ? Yield.SKIP : Yield.ABORT;
+        }
+        // nobody may be there to answer
+        boolean ends = worker.isOnNode() ? worker.asks() && isUrgent : !worker.isChanging();
+        return ends ? Yield.ABORT : Yield.WAIT;
+    }
+}

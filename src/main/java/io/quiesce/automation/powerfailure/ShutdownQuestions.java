@@ -1,0 +1,123 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
+import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.execution.StepFailures;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.steps.children.SiteCode;
+import io.quiesce.steps.machines.LeftOutHosts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads what a shutdown and the runs of its clusters ask. */
+@Component
+final class ShutdownQuestions {
+
+    /** The kind under which plans store the finding that a BMC reported no power state. */
+    private static final String SILENT_BMC = "controller";
+
+    private static final int NAMED = 5;
+
+    private final PowerFailureRuns runs;
+    private final Leases leases;
+    private final Plans plans;
+    private final ChildRuns children;
+    private final ApprovalInAdvance rule;
+    private final StepFailures failures;
+    private final LeftOutHosts leftOut;
+
+    ShutdownQuestions(
+            PowerFailureRuns runs,
+            Leases leases,
+            Plans plans,
+            ChildRuns children,
+            ApprovalInAdvance rule,
+            StepFailures failures,
+            LeftOutHosts leftOut) {
+        this.runs = runs;
+        this.leases = leases;
+        this.plans = plans;
+        this.children = children;
+        this.rule = rule;
+        this.failures = failures;
+        this.leftOut = leftOut;
+    }
+
+    List<Question> of(String run) {
+        return runs.tasksOf(run).stream()
+                .flatMap(task -> leases.ofRunIfAny(task.run()).stream()
+                        .map(lease -> task.isPlan() ? aboutPlan(task, lease) : aboutStep(task, lease)))
+                .toList();
+    }
+
+    private Question aboutStep(OpenTask task, Lease lease) {
+        var failed = failures.latest(task.run()).filter(any -> task.isFailure());
+        String cause = failed.map(step -> step.failure().summary()).orElse(task.name() + ".");
+        return new Question(
+                task,
+                lease.cluster(),
+                cause,
+                Optional.empty(),
+                failed.filter(leftOut::explains).isPresent());
+    }
+
+    private Question aboutPlan(OpenTask task, Lease lease) {
+        List<Finding> blocks = findings(task.run())
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .toList();
+        String refusal = rule.judge(task.run()) instanceof ApprovalInAdvance.NotCovered not ? not.why() : "";
+        boolean hasChanged = plans.of(task.run())
+                .filter(plan -> plan.approvedBy() == null)
+                .flatMap(StoredPlan::lastAgreed)
+                .isPresent();
+        var plan =
+                new WaitingPlan(lease.takenAt(), refusal.isEmpty(), !blocks.isEmpty(), hasChanged, silentBmcs(lease));
+        // an editor may ask for a second approval in the middle of a run, which no new plan can replace
+        return new Question(
+                task,
+                lease.cluster(),
+                blocks.isEmpty() ? refusal : Finding.sentences(blocks, NAMED),
+                Optional.of(plan)
+                        .filter(any ->
+                                plans.of(task.run()).map(StoredPlan::approvedBy).isEmpty()),
+                false);
+    }
+
+    /** The plan of a site merges its findings, so the hosts come from the plans of its clusters. */
+    private List<Target> silentBmcs(Lease lease) {
+        boolean hasOtherObstacle = findings(lease.runId())
+                .anyMatch(finding -> finding.countsOnBattery()
+                        && !SILENT_BMC.equals(finding.kind())
+                        && !SiteCode.STAYS_ON.id().equals(finding.code()));
+        if (hasOtherObstacle || children.of(lease.runId()).isPresent()) {
+            return List.of();
+        }
+        List<ChildRun> parts = children.ofParent(lease.runId());
+        return parts.isEmpty()
+                ? silentBmcs(lease.runId(), lease.cluster()).toList()
+                : parts.stream()
+                        .flatMap(part -> silentBmcs(part.id(), part.cluster()))
+                        .toList();
+    }
+
+    private Stream<Target> silentBmcs(String run, String cluster) {
+        return findings(run)
+                .filter(finding -> finding.countsOnBattery() && SILENT_BMC.equals(finding.kind()))
+                .map(finding -> new Target(cluster, finding.subject()));
+    }
+
+    private Stream<Finding> findings(String run) {
+        return plans.of(run).stream().flatMap(plan -> plan.findings().stream());
+    }
+}

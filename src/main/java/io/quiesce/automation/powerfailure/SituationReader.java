@@ -1,0 +1,125 @@
+package io.quiesce.automation.powerfailure;
+
+import io.quiesce.automation.powerfailure.PowerFailureRuns.Link;
+import io.quiesce.automation.powerfailure.Situation.Holder;
+import io.quiesce.automation.powerfailure.Situation.Host;
+import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.automation.powerfailure.Situation.Shutdown;
+import io.quiesce.automation.powerfailure.Situation.Stage;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.row.RunRow;
+import io.quiesce.run.row.RunRows;
+import io.quiesce.runbooks.RunResults;
+import io.quiesce.steps.machines.HostPart;
+import io.quiesce.steps.machines.HostWatch;
+import io.quiesce.steps.machines.LeftOutHosts;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads the facts about a power failure from the database. Sends nothing to any host. */
+@Component
+final class SituationReader {
+
+    private final PowerFailureRuns runs;
+    private final ShutdownRuns shutdowns;
+    private final ShutdownQuestions questions;
+    private final RunRows rows;
+    private final RunResults results;
+    private final HostWatch watch;
+    private final LeftOutHosts leftOut;
+    private final Clock clock;
+
+    SituationReader(
+            PowerFailureRuns runs,
+            ShutdownRuns shutdowns,
+            ShutdownQuestions questions,
+            RunRows rows,
+            RunResults results,
+            HostWatch watch,
+            LeftOutHosts leftOut,
+            Clock clock) {
+        this.runs = runs;
+        this.shutdowns = shutdowns;
+        this.questions = questions;
+        this.rows = rows;
+        this.results = results;
+        this.watch = watch;
+        this.leftOut = leftOut;
+        this.clock = clock;
+    }
+
+    Situation of(PowerFailure failure) {
+        String name = failure.cluster();
+        Optional<String> locking = shutdowns.running(name).filter(run -> !runs.yields(run));
+        List<Shutdown> known = Stream.concat(
+                        locking.stream(), runs.of(failure).stream().map(Link::run))
+                .distinct()
+                .limit(2)
+                .flatMap(run -> shutdown(run, false).stream())
+                .toList();
+        Optional<Shutdown> running = known.stream()
+                .filter(run -> !hasEnded(run))
+                .findFirst()
+                .or(() ->
+                        shutdowns.ofSite(name).filter(run -> !runs.yields(run)).flatMap(run -> shutdown(run, true)));
+        Optional<Shutdown> ended = known.stream()
+                .filter(run -> hasEnded(run)
+                        && run.link().filter(link -> link.belongsTo(failure)).isPresent())
+                .findFirst();
+        String own = running.map(Shutdown::run).orElse("");
+        List<Holder> holders = new ArrayList<>();
+        List<Question> asked = new ArrayList<>(questions.of(own));
+        for (Lease lock : shutdowns.holders(name)) {
+            boolean yields = runs.yields(lock.runId());
+            if (lock.runId().equals(own)) {
+                continue;
+            }
+            if (yields || !shutdowns.isUnderWay(lock)) {
+                holders.add(new Holder(lock.runId(), yields, lock.cluster().equals(name) || !shutdowns.isSite(name)));
+            } else {
+                asked.addAll(questions.of(lock.runId()));
+            }
+        }
+        Map<Target, HostPart> parts = running.or(() -> ended)
+                .map(shutdown -> leftOut.partsIn(shutdown.run()))
+                .orElse(Map.of());
+        List<Host> hosts = watch.lastSeen(name).stream()
+                .map(seen -> new Host(seen, parts.getOrDefault(seen.target(), HostPart.NONE)))
+                .toList();
+        List<String> startedSince = rows.runbooksStartedSince(failure.reportedAt(), shutdowns.related(name)).stream()
+                .filter(runbook -> !runbook.contains("-shutdown"))
+                .toList();
+        Optional<IfNotReady> approval =
+                shutdowns.approval(name, failure.failedAt()).map(Approval::ifNotReady);
+        return new Situation(
+                clock.instant(), watch.since(), failure, approval, running, ended, holders, startedSince, asked, hosts);
+    }
+
+    private static boolean hasEnded(Shutdown shutdown) {
+        return shutdown.stage() == Stage.FINISHED || shutdown.stage() == Stage.STOPPED;
+    }
+
+    private Optional<Shutdown> shutdown(String run, boolean isOfSite) {
+        return Optional.ofNullable(rows.of(List.of(run)).get(run))
+                .map(row -> new Shutdown(
+                        run,
+                        stage(row),
+                        isOfSite,
+                        Objects.requireNonNullElse(row.endedAt(), row.startedAt()),
+                        runs.of(run)));
+    }
+
+    private Stage stage(RunRow run) {
+        if (run.endedAt() != null || shutdowns.isAborted(run.id())) {
+            return run.endedAt() != null && results.endedWell(run.id()) ? Stage.FINISHED : Stage.STOPPED;
+        }
+        return shutdowns.isApproved(run.id()) ? Stage.APPROVED : Stage.UNAPPROVED;
+    }
+}

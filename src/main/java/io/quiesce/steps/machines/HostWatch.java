@@ -1,0 +1,235 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sends;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.remote.power.PowerState;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.gate.CommandGate;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.Sighting;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Probes hosts during a power failure, and remembers what this engine has seen. A boot is dated by the host's uptime,
+ * so neither the host's clock nor an earlier probe is needed. Thread-safe.
+ */
+@Sends(value = "cat /proc/uptime", source = "Linux, proc(5)", seen = "6.1")
+@Component
+public final class HostWatch {
+
+    /** These take the place of a step and, before there is a shutdown, of a run in the transcript. */
+    private static final String STEP = "Power failure";
+
+    private static final String NO_RUN = "power-failure";
+
+    private static final Command UPTIME = Command.read("time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10));
+    private static final Pattern SECONDS = Pattern.compile("(?m)^(\\d{1,10})\\.(\\d\\d) [\\d.]+$");
+
+    /** Two probes date one boot differently, by the time that they take. */
+    private static final Duration SAME_BOOT = Duration.ofSeconds(15);
+
+    /**
+     * What to probe.
+     *
+     * @param needsAll if false, one host that has been up since {@code since} speaks for its cluster
+     * @param since when the failure or its shutdown began. What was seen earlier is not carried over
+     * @param bmcs the hosts whose BMC is asked although they answer
+     * @param bootRequests when Quiesce last rebooted or switched on each host
+     */
+    public record Scope(
+            List<Cluster> clusters,
+            boolean backendToo,
+            boolean needsAll,
+            Instant since,
+            List<Target> bmcs,
+            Map<Target, Instant> bootRequests) {}
+
+    private record Probed(Instant at, Map<Target, WatchedHost> hosts) {
+        static final Probed NEVER = new Probed(Instant.EPOCH, Map.of());
+    }
+
+    private final Map<String, Probed> probed = new ConcurrentHashMap<>();
+
+    /** The first boot of each host after Quiesce has asked for one. */
+    private final Map<Target, Instant> requestedBoots = new ConcurrentHashMap<>();
+
+    private final Instant since;
+    private final ShutdownNodes nodes;
+    private final PresenceProbe presence;
+    private final OpenChanges changes;
+    private final Transcript transcript;
+    private final CommandRunner wire;
+    private final FanOut everywhere;
+    private final Clock clock;
+
+    HostWatch(
+            ShutdownNodes nodes,
+            PresenceProbe presence,
+            OpenChanges changes,
+            Transcript transcript,
+            CommandRunner wire,
+            @Qualifier("everywhere") FanOut everywhere,
+            Clock clock) {
+        this.nodes = nodes;
+        this.presence = presence;
+        this.changes = changes;
+        this.transcript = transcript;
+        this.wire = wire;
+        this.everywhere = everywhere;
+        this.clock = clock;
+        this.since = clock.instant();
+    }
+
+    /** Returns when this engine was started. */
+    public Instant since() {
+        return since;
+    }
+
+    /** @param name a cluster or site */
+    public List<WatchedHost> lastSeen(String name) {
+        return List.copyOf(probed.getOrDefault(name, Probed.NEVER).hosts().values());
+    }
+
+    public boolean isOlderThan(String name, Duration age) {
+        return !clock.instant()
+                .isBefore(probed.getOrDefault(name, Probed.NEVER).at().plus(age));
+    }
+
+    /** Probes outside any step, and records that in the transcript of the run. */
+    public void probe(String name, Scope scope, Optional<String> run, String person) {
+        CommandRunner runner = runner(run.orElse(NO_RUN), person);
+        Set<Target> going = new LinkedHashSet<>();
+        scope.clusters().forEach(cluster -> going.addAll(nodes.of(cluster, scope.backendToo())));
+        Set<Target> all = new LinkedHashSet<>(going);
+        scope.clusters().forEach(cluster -> all.addAll(RunScope.allTargets(cluster)));
+        Probed last = probed.getOrDefault(name, Probed.NEVER);
+        Probed earlier = last.at().isBefore(scope.since()) ? Probed.NEVER : last;
+        Map<Target, WatchedHost> hosts =
+                probe(all, scope, target -> see(target, going.contains(target), scope, earlier, runner));
+        probed.put(name, new Probed(clock.instant(), hosts));
+    }
+
+    /** Whether the BMCs prove that the shutdown of these clusters has nothing to power off. */
+    public boolean areProvedOff(List<Cluster> clusters, boolean backendToo) {
+        List<Target> going = clusters.stream()
+                .flatMap(cluster -> nodes.of(cluster, backendToo).stream())
+                .toList();
+        return nodes.ifAllSilent(going, runner(NO_RUN, Starter.QUIESCE))
+                .filter(seen -> seen.stream().allMatch(Sighting::isProvedOff))
+                .isPresent();
+    }
+
+    private CommandRunner runner(String run, String person) {
+        Origin origin = new Origin(run, UUID.randomUUID().toString(), STEP, person);
+        return CommandGate.withoutChanges(transcript.runner(wire, origin, () -> true));
+    }
+
+    /** Probes these hosts for a step. Asks only the first if that has been up since the given time. */
+    public List<WatchedHost> boots(
+            List<Target> hosts, Instant time, Map<Target, Instant> bootRequests, CommandRunner runner) {
+        Scope scope = new Scope(List.of(), false, false, time, List.of(), bootRequests);
+        return List.copyOf(probe(hosts, scope, target -> see(target, true, scope, Probed.NEVER, runner))
+                .values());
+    }
+
+    private Map<Target, WatchedHost> probe(Collection<Target> all, Scope scope, Function<Target, WatchedHost> probe) {
+        Set<String> unclear = new HashSet<>();
+        List<Target> first = all.stream()
+                .filter(target -> unclear.add(target.cluster()) || scope.needsAll())
+                .toList();
+        Map<Target, WatchedHost> hosts = new TreeMap<>(first.isEmpty() ? Map.of() : everywhere.over(first, probe));
+        hosts.values().stream()
+                .filter(host -> host.isUpSince(scope.since()))
+                .forEach(host -> unclear.remove(host.target().cluster()));
+        List<Target> rest = all.stream()
+                .filter(target -> unclear.contains(target.cluster()) && !hosts.containsKey(target))
+                .toList();
+        hosts.putAll(rest.isEmpty() ? Map.of() : everywhere.over(rest, probe));
+        return hosts;
+    }
+
+    private WatchedHost see(Target target, boolean goesOff, Scope scope, Probed earlier, CommandRunner runner) {
+        Optional<WatchedHost> before = Optional.ofNullable(earlier.hosts().get(target));
+        Instant askedAt = clock.instant();
+        CommandResult result = runner.run(target, UPTIME);
+        // more tries after a refused login would only get the account locked
+        Optional<PowerState> power = before.map(WatchedHost::sighting)
+                .filter(Sighting::isLockedOut)
+                .flatMap(Sighting::power)
+                .or(() -> Sighting.mayBeOff(result) || scope.bmcs().contains(target)
+                        ? presence.powerOf(target, runner)
+                        : Optional.empty());
+        Sighting sighting = new Sighting(result, power);
+        Optional<Instant> bootedAt = uptime(result).map(askedAt::minus);
+        Duration silence = before.filter(host -> !host.answers() && !sighting.answers())
+                .map(host -> host.silence().plus(Duration.between(earlier.at(), clock.instant())))
+                .orElse(Duration.ZERO);
+        boolean isRequested =
+                bootedAt.filter(boot -> isRequested(target, boot, scope)).isPresent();
+        return new WatchedHost(
+                target,
+                goesOff,
+                sighting,
+                bootedAt,
+                isRequested,
+                sighting.answers() && isPatching(target, runner),
+                silence);
+    }
+
+    static Optional<Duration> uptime(CommandResult result) {
+        return SECONDS.matcher(
+                        result instanceof Exited exited && exited.ok()
+                                ? exited.out().text()
+                                : "")
+                .results()
+                .map(found -> Duration.ofMillis(Long.parseLong(found.group(1) + found.group(2) + "0")))
+                .findFirst();
+    }
+
+    /** A request explains one boot. One from before this engine's start explains none, since a boot may have gone unseen. */
+    private boolean isRequested(Target target, Instant boot, Scope scope) {
+        Instant request = scope.bootRequests().get(target);
+        if (request == null || request.isBefore(since) || boot.plus(SAME_BOOT).isBefore(request)) {
+            return false;
+        }
+        Instant first = requestedBoots.merge(
+                target, boot, (known, seen) -> known.plus(SAME_BOOT).isBefore(request) ? seen : known);
+        return boot.isBefore(first.plus(SAME_BOOT));
+    }
+
+    private boolean isPatching(Target target, CommandRunner runner) {
+        return changes.on(target.cluster(), List.of(target.node())).stream()
+                .filter(change -> change.is(OpenChange.PATCH))
+                .anyMatch(
+                        patch -> !RunningJob.runs(target, patch.name(), runner).equals(new Reading.Read<>(false)));
+    }
+}

@@ -1,0 +1,199 @@
+package io.quiesce.steps.machines;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.SeenNodes;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.execution.StepFailures;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.NodeBoots;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.series.SeriesStore;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StepFailureReason;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Leaves hosts out of a shutdown on battery, and remembers them, so that they can go down later. Thread-safe. */
+@Component
+public final class LeftOutHosts {
+
+    private final JdbcClient jdbc;
+    private final Inventory inventory;
+    private final Leases leases;
+    private final Plans plans;
+    private final ChildRuns children;
+    private final SeriesStore series;
+    private final NodeBoots boots;
+    private final RunValues values;
+    private final StepFailures failures;
+    private final SeenNodes seen;
+    private final Transcript transcript;
+    private final List<StackSupport> stacks;
+    private final Clock clock;
+
+    LeftOutHosts(
+            JdbcClient jdbc,
+            Inventory inventory,
+            Leases leases,
+            Plans plans,
+            ChildRuns children,
+            SeriesStore series,
+            NodeBoots boots,
+            RunValues values,
+            StepFailures failures,
+            SeenNodes seen,
+            Transcript transcript,
+            List<StackSupport> stacks,
+            Clock clock) {
+        this.jdbc = jdbc;
+        this.inventory = inventory;
+        this.leases = leases;
+        this.plans = plans;
+        this.children = children;
+        this.series = series;
+        this.boots = boots;
+        this.values = values;
+        this.failures = failures;
+        this.seen = seen;
+        this.transcript = transcript;
+        this.stacks = stacks;
+        this.clock = clock;
+    }
+
+    /** Stores the nodes that a shutdown begins without, in place of earlier ones. Omits those that were shut down. */
+    public void keep(String runId, String cluster, Collection<String> nodes) {
+        Set<String> shutDown = seen.shutDown(cluster);
+        transcript.write(() -> {
+            jdbc.sql("delete from left_out_host where cluster = ?")
+                    .param(cluster)
+                    .update();
+            nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> add(runId, cluster, node));
+        });
+    }
+
+    private void add(String runId, String cluster, String node) {
+        jdbc.sql("delete from left_out_host where cluster = ? and node = ?")
+                .params(cluster, node)
+                .update();
+        jdbc.sql("insert into left_out_host (cluster, node, root_id, left_out_at) values (?, ?, ?, ?)")
+                .params(cluster, node, runId, OffsetDateTime.now(clock))
+                .update();
+    }
+
+    /** Takes hosts out of an approved shutdown, or out of the runs of a site's clusters. Each step notices that in its next round. */
+    public void goOnWithout(String shutdown, List<Target> hosts) {
+        for (Lease lease : working(shutdown)) {
+            List<String> nodes = hosts.stream()
+                    .filter(host -> host.cluster().equals(lease.cluster()))
+                    .map(Target::node)
+                    .toList();
+            if (!nodes.isEmpty()) {
+                Set<String> all = new TreeSet<>(LeaveOut.of(lease).names());
+                all.addAll(nodes);
+                leases.leaveOut(lease, all);
+                values.addLost(lease.runId(), nodes);
+                nodes.forEach(node -> {
+                    boots.forget(lease.runId(), node);
+                    add(lease.runId(), lease.cluster(), node);
+                });
+                record(
+                        lease.runId(),
+                        "leave-out",
+                        "Left out, as was approved in advance: %s stopped answering.".formatted(Naming.all(nodes)));
+            }
+        }
+    }
+
+    /** Gives the clusters of these hosts another turn in the run of their site. */
+    public void repeatTurns(String site, List<Target> hosts) {
+        for (TurnProgress turn : repeatableTurns(site)) {
+            if (hosts.stream().anyMatch(host -> host.cluster().equals(turn.name())) && series.requeue(site, turn)) {
+                record(site, "requeue", turn.name() + ": A host that was left out can be shut down now.");
+            }
+        }
+    }
+
+    private void record(String runId, String choice, String text) {
+        transcript.recordSteering(runId, Starter.IN_ADVANCE, Starter.QUIESCE, choice, text, event -> event);
+        transcript.note(runId, text);
+    }
+
+    /** Whether the step began with a host that has been left out since. A retry must never accept a reboot unasked. */
+    public boolean explains(StepFailures.FailedStep step) {
+        return !StepFailureReason.UNEXPECTED_REBOOT.code().equals(step.failure().code())
+                && !values.lost(step.runId()).isEmpty()
+                && jdbc.sql("select count(*) from left_out_host where root_id = ? and left_out_at > ?")
+                                .params(step.runId(), step.since().atOffset(ZoneOffset.UTC))
+                                .query(Long.class)
+                                .single()
+                        > 0;
+    }
+
+    /** Returns the hosts that have a part in the shutdown of a cluster or site. */
+    public Map<Target, HostPart> partsIn(String shutdown) {
+        Map<Target, HostPart> parts = new HashMap<>();
+        for (Lease lease : working(shutdown)) {
+            Set<String> awaited = awaited(lease.runId());
+            inventory.cluster(lease.cluster()).stream()
+                    .flatMap(cluster -> LeaveOut.of(lease).remainingTargets(RunScope.allTargets(cluster)).stream())
+                    .forEach(host ->
+                            parts.put(host, awaited.contains(host.node()) ? HostPart.AWAITED : HostPart.DISPENSABLE));
+        }
+        List<String> repeatable =
+                repeatableTurns(shutdown).stream().map(TurnProgress::name).toList();
+        jdbc.sql(
+                        "select cluster, node from left_out_host where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)")
+                .params(shutdown, shutdown)
+                .query((row, index) -> new Target(row.getString(1), row.getString(2)))
+                .list()
+                .forEach(host -> parts.put(
+                        host, repeatable.contains(host.cluster()) ? HostPart.LEFT_BEHIND : HostPart.LEFT_OUT));
+        return parts;
+    }
+
+    /** A host that was told to go off is meant to fall silent, until the wait for that has failed. */
+    private Set<String> awaited(String runId) {
+        Set<String> nodes = new HashSet<>(transcript.powerOffRequests(runId).keySet());
+        failures.latest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));
+        stacks.forEach(stack -> nodes.addAll(stack.nodesWithDataAtStake(runId)));
+        return nodes;
+    }
+
+    private List<Lease> working(String shutdown) {
+        return Stream.concat(Stream.of(shutdown), children.activeIds(shutdown).stream())
+                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent())
+                .flatMap(run -> leases.ofRunIfAny(run).stream())
+                .toList();
+    }
+
+    private List<TurnProgress> repeatableTurns(String site) {
+        return series.of(site).stream()
+                .filter(its -> its.turns(TurnState.WAITING).stream().allMatch(turn -> turn.attempt() > 0))
+                .flatMap(its -> its.turns().stream())
+                .filter(turn -> turn.state() == TurnState.DONE
+                        || (turn.skip() != null && turn.skip().person().equals(Starter.QUIESCE)))
+                .toList();
+    }
+}
