@@ -82,6 +82,7 @@ final class Stage {
     }
 
     Trial play(Case played) {
+        ups.restartEngine();
         clock.putForward(Duration.ofSeconds(1));
         Trial trial = new Trial(this, played);
         beans.getBean(StoryWire.class).connect(trial.wire);

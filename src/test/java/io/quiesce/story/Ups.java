@@ -40,6 +40,7 @@ public final class Ups {
                         "notice",
                         "matter where kind in ('ALARM', 'MESSAGE')")
                 .forEach(rows -> jdbc.sql("delete from " + rows).update());
+        restartEngine();
     }
 
     /** @param fields such as {@code cluster=ceph&ifNotReady=go-on} */
@@ -87,7 +88,7 @@ public final class Ups {
     public void restartEngine() {
         HostWatch watch = beans.getBean(HostWatch.class);
         ReflectionTestUtils.setField(watch, "since", beans.getBean(Clock.class).instant());
-        List.of("probed", "requestedBoots")
+        List.of("probed", "explainedBoots")
                 .forEach(memory -> ((Map<?, ?>) ReflectionTestUtils.getField(watch, memory)).clear());
     }
 

@@ -5,6 +5,7 @@ import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
 import io.quiesce.core.command.Target;
 import io.quiesce.steps.machines.HostWatch;
+import io.quiesce.steps.machines.HostWatch.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,42 +66,39 @@ final class BatteryLoop {
     /** Returns the answer to a report; empty if there is nothing to do, or if other engines kept coming in between. */
     Optional<PowerReportOutcome> run(String name, boolean isReport) {
         synchronized (monitors.computeIfAbsent(name, any -> new Object())) {
-            Optional<PowerReportOutcome> answer = Optional.empty();
-            boolean hasProbed = false;
-            for (int round = 0; round < MAX_MOVES; round++) {
-                preemption.advance(name);
-                Situation facts = failures.of(name)
-                        .filter(failure -> isReport || !failure.isSettled())
-                        .map(situations::of)
-                        .orElse(null);
-                if (facts == null) {
-                    break;
-                }
-                BatteryMove move = BatteryPolicy.next(facts);
-                // no move but a wait rests on an earlier probe
-                if (!hasProbed
-                        && facts.failure().isOngoing(facts.now())
-                        && (isReport || move.kind() != Kind.WAIT || isProbeDue(facts))) {
-                    probe(facts);
-                    hasProbed = true;
-                    continue;
-                }
-                Optional<BatteryMove> made =
-                        move.kind() == Kind.WAIT && !facts.failure().isSettled()
-                                ? Optional.of(move)
-                                : moves.make(move, facts);
-                answer = answer.or(() -> made.flatMap(BatteryMove::answer));
-                if (made.filter(last -> last.kind() == Kind.WAIT || last.kind().settles())
-                        .isPresent()) {
-                    boolean isOfSite =
-                            facts.running().filter(Shutdown::isOfSite).isPresent();
-                    answer.filter(any -> isReport || move.kind() == Kind.START)
-                            .ifPresent(outcome -> alarms.answered(facts.failure(), outcome, isOfSite));
-                    break;
-                }
-            }
-            return answer;
+            return repeatMoves(name, isReport);
         }
+    }
+
+    private Optional<PowerReportOutcome> repeatMoves(String name, boolean isReport) {
+        Optional<PowerReportOutcome> answer = Optional.empty();
+        Situation probed = null;
+        for (int round = 0; round < MAX_MOVES; round++) {
+            preemption.advance(name);
+            PowerFailure failure = failures.of(name).orElse(null);
+            if (failure == null || (failure.isSettled() && !isReport)) {
+                break;
+            }
+            Situation facts = situations.of(failure);
+            BatteryMove move = BatteryPolicy.next(facts);
+            boolean waits = move.kind() == Kind.WAIT && !failure.isSettled();
+            // only a wait may rest on an earlier probe, or on one during which the shutdown has ended
+            boolean isStale = probed == null || !probed.ended().equals(facts.ended());
+            if (isStale && failure.isOngoing(facts.now()) && (isReport || !waits || isProbeDue(facts))) {
+                probe(facts);
+                probed = facts;
+                continue;
+            }
+            BatteryMove made = waits ? move : moves.make(move, facts).orElse(null);
+            answer = answer.isEmpty() && made != null ? made.answer() : answer;
+            if (made != null && (made.kind() == Kind.WAIT || made.kind().settles())) {
+                boolean isOfSite = facts.running().filter(Shutdown::isOfSite).isPresent();
+                answer.filter(any -> isReport || move.kind() == Kind.START)
+                        .ifPresent(outcome -> alarms.answered(failure, outcome, isOfSite));
+                break;
+            }
+        }
+        return answer;
     }
 
     private boolean isProbeDue(Situation facts) {
@@ -122,13 +120,9 @@ final class BatteryLoop {
         Instant since = shutdown.map(Shutdown::since)
                 .filter(failure.failedAt()::isAfter)
                 .orElse(failure.failedAt());
-        HostWatch.Scope scope = new HostWatch.Scope(
-                shutdowns.clustersOf(name),
-                shutdowns.includesBackend(name),
-                needsAll,
-                since,
-                bmcs,
-                runs.bootRequests(failure));
+        boolean backendToo = shutdowns.includesBackend(name);
+        var scope =
+                new Scope(shutdowns.clustersOf(name), backendToo, needsAll, since, bmcs, runs.bootRequests(failure));
         watch.probe(name, scope, shutdown.map(Shutdown::run), failure.reportedBy());
     }
 }

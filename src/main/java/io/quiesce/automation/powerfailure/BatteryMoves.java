@@ -111,18 +111,9 @@ final class BatteryMoves {
                 alarms.shutdownIsOnItsWay(run, failure);
             }
             case APPROVE ->
-                onBehalf.approve(
-                        task(move).id(),
-                        rule.covering(task(move).run())
-                                .orElseThrow(() -> RequestRefused.notNow("The approval in advance no longer holds.")));
-            case REJECT ->
-                answer(
-                        move,
-                        failure,
-                        "reject",
-                        failure.backAt() == null
-                                ? "No power failure has been reported for six hours."
-                                : "The power is back, as %s reported.".formatted(failure.reportedBy()));
+                rule.covering(task(move).run())
+                        .ifPresent(grant -> onBehalf.approve(task(move).id(), grant));
+            case REJECT -> answer(move, failure, "reject", whyOver(failure));
             case PLAN_AFRESH -> {
                 return planAfresh(move, facts);
             }
@@ -158,6 +149,11 @@ final class BatteryMoves {
 
     private void answer(BatteryMove move, PowerFailure failure, String choice, String comment) {
         onBehalf.answer(task(move).id(), choice, failure.reportedBy(), comment);
+    }
+
+    private static String whyOver(PowerFailure failure) {
+        String back = "The power is back, as %s reported.".formatted(failure.reportedBy());
+        return failure.backAt() == null ? "No power failure has been reported for six hours." : back;
     }
 
     private static OpenTask task(BatteryMove move) {

@@ -41,6 +41,8 @@ final class BatteryPolicy {
     /** A live host may miss a probe or two. */
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
+    private static final Duration SILENCE_OF_CLUSTER = Duration.ofMinutes(2);
+
     /** Limits the new runs that a BMC causes by answering only now and then. */
     private static final int MAX_REPLACED_FOR_BMC = 3;
 
@@ -95,15 +97,14 @@ final class BatteryPolicy {
         return !time.isAfter(failure.reportedAt().plus(FRESH));
     }
 
-    /** Whether all answering hosts of some cluster have booted since then, and not only because Quiesce asked them to. */
+    /** Whether all answering hosts of some cluster have booted since then, at least one of them without a known cause. */
     private static boolean hasClusterBooted(List<WatchedHost> hosts, Instant since) {
-        Set<String> stayedUp = hosts.stream()
-                .filter(host -> host.isUpSince(since))
-                .map(host -> host.target().cluster())
-                .collect(Collectors.toSet());
-        return hosts.stream()
-                .anyMatch(host -> host.hasBootedByItself(since)
-                        && !stayedUp.contains(host.target().cluster()));
+        Set<String> stayedUp = clustersOf(hosts, host -> host.isUpSince(since));
+        return !stayedUp.containsAll(clustersOf(hosts, host -> host.hasUnexplainedBoot(since)));
+    }
+
+    private static Set<String> clustersOf(List<WatchedHost> hosts, Predicate<WatchedHost> test) {
+        return hosts.stream().filter(test).map(host -> host.target().cluster()).collect(Collectors.toSet());
     }
 
     /** Only Quiesce's own plan is rejected. An approved shutdown goes on. */
@@ -185,18 +186,22 @@ final class BatteryPolicy {
                         .isEmpty();
     }
 
-    /** If no host answers at all, it may be Quiesce that has lost its network. */
     private Optional<BatteryMove> aboutHosts(String run) {
-        boolean hasNetwork = seen.stream().anyMatch(host -> host.answers() || host.isProvedOff());
-        List<Host> dead = facts.hosts(host -> host.part() == HostPart.DISPENSABLE
-                && (host.seen().isProvedOff()
-                        || (hasNetwork && host.seen().silence().compareTo(SILENCE) >= 0)));
+        List<Host> dead = facts.hosts(host -> host.part() == HostPart.DISPENSABLE && isDead(host.seen()));
         List<Host> ready = facts.hosts(host -> host.part() == HostPart.LEFT_BEHIND
                 && isOn(host)
                 && !host.seen().isPatching());
         return Stream.of(Kind.LEAVE_OUT.of(run, targets(dead)), Kind.REPEAT_TURN.of(run, targets(ready)))
                 .filter(move -> !move.hosts().isEmpty())
                 .findFirst();
+    }
+
+    /** If nothing is heard of a whole cluster, it may be the network that has failed. */
+    private boolean isDead(WatchedHost host) {
+        Set<String> heard = clustersOf(seen, other -> other.answers() || other.isProvedOff());
+        return heard.contains(host.target().cluster())
+                ? host.isProvedOff() || host.silence().compareTo(SILENCE) >= 0
+                : !heard.isEmpty() && !host.hasBmcAnswered() && host.silence().compareTo(SILENCE_OF_CLUSTER) >= 0;
     }
 
     private Kind answer(Shutdown shutdown, Question question) {
@@ -254,7 +259,8 @@ final class BatteryPolicy {
     /** Once a shutdown has ended, only the hosts that it left out go down without a new report. */
     private BatteryMove after(Shutdown last) {
         String run = last.run();
-        if (isStopped || !facts.startedSince().isEmpty()) {
+        boolean isComingUp = seen.stream().anyMatch(host -> host.hasUnexplainedBoot(failure.reportedAt()));
+        if (isStopped || isComingUp || !facts.startedSince().isEmpty()) {
             return Kind.DONE.of(run).saying(facts, ignored, isStopped ? STOPPED : SWITCHED_ON);
         }
         boolean isReportedAgain = failure.reportedAt().isAfter(last.since());

@@ -94,17 +94,19 @@ final class BatteryState implements Battery {
     public boolean hasLostItsCause(String runId) {
         return runs.of(runId)
                 .filter(link -> link.isOwn() && !(drives(runId) && isCertain(link.cluster())))
+                .filter(link -> since(link.cluster()).isPresent()
+                        || !approvals.of(link.cluster(), link.reportedAt()).isEmpty())
                 .isPresent();
     }
 
     @Override
     public void checkBoots(String runId, List<Target> hosts, CommandRunner runner) {
-        driving(runId)
-                .filter(failure -> BatteryPolicy.isInDoubt(
-                        failure,
-                        watch.since(),
-                        watch.boots(hosts, failure.reportedAt(), runs.bootRequests(failure), runner)))
-                .ifPresent(failures::doubt);
+        driving(runId).ifPresent(failure -> {
+            var seen = watch.boots(hosts, failure.reportedAt(), runs.bootRequests(failure), runner);
+            if (BatteryPolicy.isInDoubt(failure, watch.since(), seen)) {
+                failures.doubt(failure);
+            }
+        });
     }
 
     @Override

@@ -34,18 +34,14 @@ final class OnBehalf {
     }
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
-    <T> T ofOperator(String person, Supplier<T> act) {
-        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE)).acts(identity, act);
-    }
-
-    /** Like {@link #ofOperator}, for the start of a shutdown that is approved in advance. */
-    <T> T inAdvance(String person, Supplier<T> act) {
-        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE, Starter.IN_ADVANCE)).acts(identity, act);
+    <T> T ofOperator(String person, boolean isApprovedInAdvance, Supplier<T> act) {
+        List<String> groups = List.of(OPERATOR, Starter.POWER_FAILURE, Starter.IN_ADVANCE);
+        return new Respondent(person, isApprovedInAdvance ? groups : groups.subList(0, 2)).acts(identity, act);
     }
 
     /** Answers a task under the login that has reported the failure. */
     void answer(String task, String choice, String person, String comment) {
-        ofOperator(person, () -> submit(task, choice, comment));
+        ofOperator(person, false, () -> submit(task, choice, comment));
     }
 
     private String submit(String task, String choice, String comment) {

@@ -27,7 +27,7 @@ final class PowerAlarms {
     private static final Logger log = LoggerFactory.getLogger(PowerAlarms.class);
 
     static final String GOES_ON =
-            "Quiesce rejects a plan that still waits. A shutdown that was approved goes on: abort it if nobody wants it.";
+            "Quiesce approves nothing more. A cluster whose shutdown was approved goes on: abort that if nobody wants it.";
 
     private static final String ON_ITS_WAY = "The power fails, and a shutdown is on its way";
 

@@ -141,13 +141,13 @@ group by c.cluster, c.node""";
         return requests;
     }
 
-    /** Returns the open tasks of any run and of its children, oldest first. */
+    /** Returns the open tasks of any run and of its children. Those that people were told of come last. */
     List<OpenTask> tasksOf(String run) {
         String sql =
                 """
 select t.id, coalesce(t.element, ''), t.name, t.run, t.assignee is not null, %s from %s t
 where t.run = ? or t.run in (select child_id from child_run where parent_id = ?)
-order by t.since, t.id""";
+order by 6, t.since, t.id""";
         return jdbc.sql(sql.formatted(IS_TOLD, EngineViews.TASKS))
                 .params(run, run)
                 .query((row, index) -> new OpenTask(

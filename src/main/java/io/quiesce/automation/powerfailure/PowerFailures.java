@@ -1,7 +1,6 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
-import io.quiesce.run.lease.Battery;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +18,6 @@ public final class PowerFailures {
     private final BatteryLoop loop;
     private final PowerFailureRows failures;
     private final OnBehalf onBehalf;
-    private final Battery battery;
     private final PowerAlarms alarms;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -29,7 +27,6 @@ public final class PowerFailures {
             BatteryLoop loop,
             PowerFailureRows failures,
             OnBehalf onBehalf,
-            Battery battery,
             PowerAlarms alarms,
             TransactionTemplate transaction,
             Clock clock) {
@@ -37,7 +34,6 @@ public final class PowerFailures {
         this.loop = loop;
         this.failures = failures;
         this.onBehalf = onBehalf;
-        this.battery = battery;
         this.alarms = alarms;
         this.transaction = transaction;
         this.clock = clock;
@@ -121,8 +117,7 @@ public final class PowerFailures {
         distinct(names)
                 .forEach(cluster -> transaction.executeWithoutResult(status -> {
                     boolean wasOut = failures.back(cluster, person);
-                    Optional<String> running =
-                            shutdowns.running(cluster).filter(run -> wasOut && battery.hasDriven(run));
+                    Optional<String> running = shutdowns.running(cluster).filter(run -> wasOut);
                     alarms.powerIsBack(cluster, running.isPresent());
                     running.ifPresent(run -> outcomes.add(
                             new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON, false)));

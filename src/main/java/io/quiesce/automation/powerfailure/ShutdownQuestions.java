@@ -77,21 +77,14 @@ final class ShutdownQuestions {
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
         String refusal = rule.judge(task.run()) instanceof ApprovalInAdvance.NotCovered not ? not.why() : "";
-        boolean hasChanged = plans.of(task.run())
-                .filter(plan -> plan.approvedBy() == null)
-                .flatMap(StoredPlan::lastAgreed)
-                .isPresent();
+        Optional<StoredPlan> stored = plans.of(task.run());
+        boolean hasChanged = stored.flatMap(StoredPlan::lastAgreed).isPresent();
         var plan =
                 new WaitingPlan(lease.takenAt(), refusal.isEmpty(), !blocks.isEmpty(), hasChanged, silentBmcs(lease));
         // an editor may ask for a second approval in the middle of a run, which no new plan can replace
-        return new Question(
-                task,
-                lease.cluster(),
-                blocks.isEmpty() ? refusal : Finding.sentences(blocks, NAMED),
-                Optional.of(plan)
-                        .filter(any ->
-                                plans.of(task.run()).map(StoredPlan::approvedBy).isEmpty()),
-                false);
+        boolean isApproved = stored.map(StoredPlan::approvedBy).isPresent();
+        String cause = blocks.isEmpty() ? refusal : Finding.sentences(blocks, NAMED);
+        return new Question(task, lease.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), false);
     }
 
     /** The plan of a site merges its findings, so the hosts come from the plans of its clusters. */

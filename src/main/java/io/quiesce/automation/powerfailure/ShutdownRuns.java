@@ -21,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
@@ -112,22 +110,6 @@ final class ShutdownRuns {
                 .toList();
     }
 
-    /** Returns the locks of the runs that hold this cluster or site, or one of its clusters. */
-    List<Lease> holders(String name) {
-        return Stream.concat(Stream.of(name), clustersOf(name).stream().map(Cluster::name))
-                .filter(each -> !leases.isFree(each))
-                .flatMap(each -> leases.of(each).stream())
-                .flatMap(held -> leases.ofRunIfAny(held.runId()).stream())
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the name, and those of its clusters or sites. */
-    List<String> related(String name) {
-        Stream<String> clusters = clustersOf(name).stream().map(Cluster::name);
-        return Stream.concat(inventory.withSites(name).stream(), clusters).toList();
-    }
-
     /** Whether it is an approved shutdown. A user's copy of one has an id that begins like the original's. */
     boolean isUnderWay(Lease holder) {
         return inventory
@@ -183,9 +165,8 @@ final class ShutdownRuns {
     /** Returns the id of the new run. */
     String start(String cluster, String person, Instant failure) {
         Map<String, Object> variables = variables(cluster, "The power fails, as %s reported.".formatted(person));
-        Supplier<String> start = () -> versions.start(runbookOf(cluster), variables);
         boolean isApproved = approval(cluster, failure).isPresent();
-        return isApproved ? onBehalf.inAdvance(person, start) : onBehalf.ofOperator(person, start);
+        return onBehalf.ofOperator(person, isApproved, () -> versions.start(runbookOf(cluster), variables));
     }
 
     String runbookOf(String cluster) {

@@ -8,6 +8,7 @@ import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.runbooks.RunResults;
@@ -15,6 +16,7 @@ import io.quiesce.steps.machines.HostPart;
 import io.quiesce.steps.machines.HostWatch;
 import io.quiesce.steps.machines.LeftOutHosts;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class SituationReader {
     private final HostWatch watch;
     private final LeftOutHosts leftOut;
     private final Clock clock;
+    private final Leases leases;
 
     SituationReader(
             PowerFailureRuns runs,
@@ -44,7 +47,8 @@ final class SituationReader {
             RunResults results,
             HostWatch watch,
             LeftOutHosts leftOut,
-            Clock clock) {
+            Clock clock,
+            Leases leases) {
         this.runs = runs;
         this.shutdowns = shutdowns;
         this.questions = questions;
@@ -53,13 +57,14 @@ final class SituationReader {
         this.watch = watch;
         this.leftOut = leftOut;
         this.clock = clock;
+        this.leases = leases;
     }
 
     Situation of(PowerFailure failure) {
         String name = failure.cluster();
         Optional<String> locking = shutdowns.running(name).filter(run -> !runs.yields(run));
-        List<Shutdown> known = Stream.concat(
-                        locking.stream(), runs.of(failure).stream().map(Link::run))
+        List<String> linked = runs.of(failure).stream().map(Link::run).toList();
+        List<Shutdown> known = Stream.concat(locking.stream(), linked.stream())
                 .distinct()
                 .limit(2)
                 .flatMap(run -> shutdown(run, false).stream())
@@ -70,30 +75,29 @@ final class SituationReader {
                 .or(() ->
                         shutdowns.ofSite(name).filter(run -> !runs.yields(run)).flatMap(run -> shutdown(run, true)));
         Optional<Shutdown> ended = known.stream()
-                .filter(run -> hasEnded(run)
-                        && run.link().filter(link -> link.belongsTo(failure)).isPresent())
+                .filter(run -> hasEnded(run) && linked.contains(run.run()))
                 .findFirst();
+        List<String> names = new ArrayList<>(List.of(name));
+        shutdowns.clustersOf(name).forEach(cluster -> names.add(cluster.name()));
         String own = running.map(Shutdown::run).orElse("");
         List<Holder> holders = new ArrayList<>();
         List<Question> asked = new ArrayList<>(questions.of(own));
-        for (Lease lock : shutdowns.holders(name)) {
+        for (Lease lock : leases.holdersOf(names)) {
             boolean yields = runs.yields(lock.runId());
-            if (lock.runId().equals(own)) {
-                continue;
-            }
             if (yields || !shutdowns.isUnderWay(lock)) {
                 holders.add(new Holder(lock.runId(), yields, lock.cluster().equals(name) || !shutdowns.isSite(name)));
-            } else {
+            } else if (!lock.runId().equals(own)) {
                 asked.addAll(questions.of(lock.runId()));
             }
         }
+        holders.removeIf(holder -> holder.run().equals(own));
         Map<Target, HostPart> parts = running.or(() -> ended)
                 .map(shutdown -> leftOut.partsIn(shutdown.run()))
                 .orElse(Map.of());
         List<Host> hosts = watch.lastSeen(name).stream()
                 .map(seen -> new Host(seen, parts.getOrDefault(seen.target(), HostPart.NONE)))
                 .toList();
-        List<String> startedSince = rows.runbooksStartedSince(failure.reportedAt(), shutdowns.related(name)).stream()
+        List<String> startedSince = rows.runbooksStartedSince(failure.reportedAt(), names).stream()
                 .filter(runbook -> !runbook.contains("-shutdown"))
                 .toList();
         Optional<IfNotReady> approval =
@@ -107,13 +111,10 @@ final class SituationReader {
     }
 
     private Optional<Shutdown> shutdown(String run, boolean isOfSite) {
-        return Optional.ofNullable(rows.of(List.of(run)).get(run))
-                .map(row -> new Shutdown(
-                        run,
-                        stage(row),
-                        isOfSite,
-                        Objects.requireNonNullElse(row.endedAt(), row.startedAt()),
-                        runs.of(run)));
+        return Optional.ofNullable(rows.of(List.of(run)).get(run)).map(row -> {
+            Instant since = Objects.requireNonNullElse(row.endedAt(), row.startedAt());
+            return new Shutdown(run, stage(row), isOfSite, since, runs.of(run));
+        });
     }
 
     private Stage stage(RunRow run) {

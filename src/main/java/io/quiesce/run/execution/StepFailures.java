@@ -18,7 +18,7 @@ public final class StepFailures {
 
     private static final String UNRESOLVED =
             """
-            select w.bean, w.outcome, w.created_at from work w
+            select w.bean, w.outcome, w.created_at, w.ended_at from work w
             where w.root_id = ? and w.state = 'CLOSED' and w.outcome like '%"failure":{%'
               and not exists (
                 select 1 from work later
@@ -28,7 +28,7 @@ public final class StepFailures {
 
     private final JdbcClient jdbc;
 
-    private record FailedWork(String bean, String outcome, OffsetDateTime createdAt) {}
+    private record FailedWork(String bean, String outcome, OffsetDateTime createdAt, OffsetDateTime endedAt) {}
 
     StepFailures(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -52,15 +52,19 @@ public final class StepFailures {
         return Optional.empty();
     }
 
-    /** A step that has failed, and when its last try began. */
-    public record FailedStep(String runId, Instant since, Failure failure) {}
+    /** A step that has failed, and when its last try began and ended. */
+    public record FailedStep(String runId, Instant since, Instant until, Failure failure) {}
 
     /** Returns the run's latest failure, unless its step has run again since. */
     public Optional<FailedStep> latest(String runId) {
         return jdbc.sql(UNRESOLVED).param(runId).query(FailedWork.class).list().stream()
                 .flatMap(work -> Stream.ofNullable(
                                 KeptOutcome.read(work.outcome()).failure())
-                        .map(failure -> new FailedStep(runId, work.createdAt().toInstant(), failure)))
+                        .map(failure -> new FailedStep(
+                                runId,
+                                work.createdAt().toInstant(),
+                                work.endedAt().toInstant(),
+                                failure)))
                 .findFirst();
     }
 

@@ -165,6 +165,16 @@ public final class Leases {
         return row(cluster).or(() -> row(loanKey(cluster)));
     }
 
+    /** Returns the own lock of each run that keeps others out of one of these clusters or sites. */
+    public List<Lease> holdersOf(Collection<String> names) {
+        return names.stream()
+                .filter(name -> !isFree(name))
+                .flatMap(name -> of(name).stream())
+                .flatMap(held -> ofRunIfAny(held.runId()).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Returns the holder of each locked cluster, as {@link #of} does, by cluster. */
     public List<Lease> all() {
         return select(

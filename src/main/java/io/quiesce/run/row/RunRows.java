@@ -58,10 +58,14 @@ public final class RunRows {
         return candidatesAmong(ended(MAY_DECIDE, cluster));
     }
 
-    /** Returns the runbooks of the maintenance runs, other than children, that began on these clusters or sites since then. */
+    /** Returns the runbooks of the maintenance runs that began on these clusters or sites since then, or on a site of theirs. */
     public List<String> runbooksStartedSince(Instant since, List<String> clusters) {
         String sql =
-                "select runbook from run where started_at > :since and cluster in (:clusters) and kind = 'MAINTENANCE' and parent_id is null";
+                """
+select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and parent_id is null
+and (cluster in (:clusters)
+     or id in (select site_run from lease where cluster in (:clusters))
+     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))""";
         return jdbc.sql(sql)
                 .param("since", since.atOffset(ZoneOffset.UTC))
                 .param("clusters", clusters)

@@ -51,7 +51,7 @@ final class CheckRunner {
      */
     RecordedCheck run(StepContext context, String id, String name, CheckOrder order) {
         RunScope scope = RunScope.of(context);
-        List<Target> chosen = targets(scope, order, skippedHosts.of(context.runId()));
+        List<Target> chosen = targets(scope, order, skippedHosts.of(context.runId()), values.lost(context.runId()));
         Map<String, List<String>> placeholders = values.of(scope);
         CommandInputs.valueFault(order.command(), scope, placeholders).ifPresent(fault -> {
             throw new CheckNotSent(fault);
@@ -77,11 +77,11 @@ final class CheckRunner {
         return new RecordedCheck(id, name, order, line, context.now(), results);
     }
 
-    private static List<Target> targets(RunScope scope, CheckOrder order, Set<String> skipped) {
+    private static List<Target> targets(RunScope scope, CheckOrder order, Set<String> skipped, List<String> lost) {
         scope.refusal(order.nodes()).ifPresent(why -> {
             throw new CheckNotSent(why);
         });
-        List<Target> targets = scope.targets(scope.remainingNodes(order.nodes()));
+        List<Target> targets = scope.remainingOrLost(order.nodes(), lost);
         if (targets.isEmpty()) {
             throw new CheckNotSent("All nodes that could answer were left out when the run was started.");
         }

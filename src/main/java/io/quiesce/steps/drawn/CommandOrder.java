@@ -98,7 +98,7 @@ public record CommandOrder(
         List<Target> left = leaveOut.remainingTargets(targets);
         List<Target> asked = leaveOut.remainingTargets(pace.askedOn());
         if ((left.isEmpty() && !acts) || (asked.isEmpty() && !pace.askedOn().isEmpty())) {
-            throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out.");
+            throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
         return new CommandOrder(left, line, values, hooks, within, acts, remainingPace, expected);

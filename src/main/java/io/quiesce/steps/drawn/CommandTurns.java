@@ -17,7 +17,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.CommandChecks.FailedCheck;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,13 +93,15 @@ final class CommandTurns {
         CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
             this.scripts = scripts;
             this.context = context;
-            LeaveOut lost = new LeaveOut(Set.copyOf(values.lost(context.runId())));
-            this.order = order.without(lost);
+            Set<String> lost = Set.copyOf(values.lost(context.runId()));
+            this.order = order.withoutSkipped(lost);
+            List<String> remaining = names(this.order.targets());
             this.checks = new CommandChecks(this.order, scripts, context.fanOut());
             // a failed try is known by all of its nodes, or a retry would repeat the command where it has finished
             CommandProgress stored = retries.progress(context, order, checks);
-            this.progress = stored.withBegun(
-                    stored.begun().stream().filter(node -> !lost.has(node)).toList());
+            this.progress = stored.withBegun(stored.begun().stream()
+                    .filter(node -> !lost.contains(node) || remaining.contains(node))
+                    .toList());
         }
 
         Round take() {

@@ -160,8 +160,14 @@ final class SampleCommand implements Step {
     @Override
     public Outcome run(StepContext context) {
         RunScope scope = RunScope.of(context);
-        List<Target> chosen = nodes.of(context, scope);
+        List<Target> remaining = nodes.of(context, scope);
+        List<Target> chosen = remaining.isEmpty()
+                ? scope.remainingOrLost(context.input("nodes"), values.lost(context.runId()))
+                : remaining;
         String line = specOf(context).command();
+        if (chosen.isEmpty()) {
+            throw refusal(line, "All nodes that could answer were left out when the run was started.");
+        }
         Map<String, List<String>> placeholders = values.of(scope);
         RunScripts scripts = deployed.of(context);
         Function<Target, CommandResult> ask =

@@ -17,6 +17,7 @@ import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.CommandGate;
+import io.quiesce.run.lease.Leases;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
@@ -35,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -79,8 +81,8 @@ public final class HostWatch {
 
     private final Map<String, Probed> probed = new ConcurrentHashMap<>();
 
-    /** The first boot of each host after Quiesce has asked for one. */
-    private final Map<Target, Instant> requestedBoots = new ConcurrentHashMap<>();
+    /** The boots that are no sign of a returned power. */
+    private final Map<Target, Instant> explainedBoots = new ConcurrentHashMap<>();
 
     private final Instant since;
     private final ShutdownNodes nodes;
@@ -90,6 +92,7 @@ public final class HostWatch {
     private final CommandRunner wire;
     private final FanOut everywhere;
     private final Clock clock;
+    private final Leases leases;
 
     HostWatch(
             ShutdownNodes nodes,
@@ -98,7 +101,8 @@ public final class HostWatch {
             Transcript transcript,
             CommandRunner wire,
             @Qualifier("everywhere") FanOut everywhere,
-            Clock clock) {
+            Clock clock,
+            Leases leases) {
         this.nodes = nodes;
         this.presence = presence;
         this.changes = changes;
@@ -107,6 +111,7 @@ public final class HostWatch {
         this.everywhere = everywhere;
         this.clock = clock;
         this.since = clock.instant();
+        this.leases = leases;
     }
 
     /** Returns when this engine was started. */
@@ -136,6 +141,22 @@ public final class HostWatch {
         Map<Target, WatchedHost> hosts =
                 probe(all, scope, target -> see(target, going.contains(target), scope, earlier, runner));
         probed.put(name, new Probed(clock.instant(), hosts));
+        if (run.filter(leases::runExists).isPresent()) {
+            explainFencedHosts(hosts.values(), scope.since());
+        }
+    }
+
+    /** Once the shutdown has powered its peers off, a fenced host would look like a cluster that has booted. */
+    private void explainFencedHosts(Collection<WatchedHost> hosts, Instant begun) {
+        Set<String> stayedUp = hosts.stream()
+                .filter(host -> host.goesOff() && host.isUpSince(begun))
+                .map(host -> host.target().cluster())
+                .collect(Collectors.toSet());
+        hosts.stream()
+                .filter(host -> host.hasUnexplainedBoot(begun)
+                        && stayedUp.contains(host.target().cluster()))
+                .forEach(host ->
+                        explainedBoots.put(host.target(), host.bootedAt().orElseThrow()));
     }
 
     /** Whether the BMCs prove that the shutdown of these clusters has nothing to power off. */
@@ -193,14 +214,14 @@ public final class HostWatch {
         Duration silence = before.filter(host -> !host.answers() && !sighting.answers())
                 .map(host -> host.silence().plus(Duration.between(earlier.at(), clock.instant())))
                 .orElse(Duration.ZERO);
-        boolean isRequested =
-                bootedAt.filter(boot -> isRequested(target, boot, scope)).isPresent();
+        boolean isExplained =
+                bootedAt.filter(boot -> isExplained(target, boot, scope)).isPresent();
         return new WatchedHost(
                 target,
                 goesOff,
                 sighting,
                 bootedAt,
-                isRequested,
+                isExplained,
                 sighting.answers() && isPatching(target, runner),
                 silence);
     }
@@ -216,14 +237,16 @@ public final class HostWatch {
     }
 
     /** A request explains one boot. One from before this engine's start explains none, since a boot may have gone unseen. */
-    private boolean isRequested(Target target, Instant boot, Scope scope) {
+    private boolean isExplained(Target target, Instant boot, Scope scope) {
         Instant request = scope.bootRequests().get(target);
-        if (request == null || request.isBefore(since) || boot.plus(SAME_BOOT).isBefore(request)) {
-            return false;
+        if (request != null && !request.isBefore(since) && !boot.plus(SAME_BOOT).isBefore(request)) {
+            explainedBoots.merge(
+                    target, boot, (known, seen) -> known.plus(SAME_BOOT).isBefore(request) ? seen : known);
         }
-        Instant first = requestedBoots.merge(
-                target, boot, (known, seen) -> known.plus(SAME_BOOT).isBefore(request) ? seen : known);
-        return boot.isBefore(first.plus(SAME_BOOT));
+        return Duration.between(explainedBoots.getOrDefault(target, Instant.EPOCH), boot)
+                        .abs()
+                        .compareTo(SAME_BOOT)
+                < 0;
     }
 
     private boolean isPatching(Target target, CommandRunner runner) {

@@ -4,26 +4,27 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.LeftOutRows;
 import io.quiesce.run.lease.NodeBoots;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Failure;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
-import java.time.Clock;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,14 +33,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Leaves hosts out of a shutdown on battery, and remembers them, so that they can go down later. Thread-safe. */
 @Component
 public final class LeftOutHosts {
 
-    private final JdbcClient jdbc;
+    private static final Duration NOTICED_WITHIN = Duration.ofMinutes(1);
+
+    private final LeftOutRows rows;
     private final Inventory inventory;
     private final Leases leases;
     private final Plans plans;
@@ -51,10 +53,9 @@ public final class LeftOutHosts {
     private final SeenNodes seen;
     private final Transcript transcript;
     private final List<StackSupport> stacks;
-    private final Clock clock;
 
     LeftOutHosts(
-            JdbcClient jdbc,
+            LeftOutRows rows,
             Inventory inventory,
             Leases leases,
             Plans plans,
@@ -65,9 +66,8 @@ public final class LeftOutHosts {
             StepFailures failures,
             SeenNodes seen,
             Transcript transcript,
-            List<StackSupport> stacks,
-            Clock clock) {
-        this.jdbc = jdbc;
+            List<StackSupport> stacks) {
+        this.rows = rows;
         this.inventory = inventory;
         this.leases = leases;
         this.plans = plans;
@@ -79,27 +79,15 @@ public final class LeftOutHosts {
         this.seen = seen;
         this.transcript = transcript;
         this.stacks = stacks;
-        this.clock = clock;
     }
 
     /** Stores the nodes that a shutdown begins without, in place of earlier ones. Omits those that were shut down. */
     public void keep(String runId, String cluster, Collection<String> nodes) {
         Set<String> shutDown = seen.shutDown(cluster);
         transcript.write(() -> {
-            jdbc.sql("delete from left_out_host where cluster = ?")
-                    .param(cluster)
-                    .update();
-            nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> add(runId, cluster, node));
+            rows.clear(cluster);
+            nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> rows.add(runId, cluster, node));
         });
-    }
-
-    private void add(String runId, String cluster, String node) {
-        jdbc.sql("delete from left_out_host where cluster = ? and node = ?")
-                .params(cluster, node)
-                .update();
-        jdbc.sql("insert into left_out_host (cluster, node, root_id, left_out_at) values (?, ?, ?, ?)")
-                .params(cluster, node, runId, OffsetDateTime.now(clock))
-                .update();
     }
 
     /** Takes hosts out of an approved shutdown, or out of the runs of a site's clusters. Each step notices that in its next round. */
@@ -116,7 +104,7 @@ public final class LeftOutHosts {
                 values.addLost(lease.runId(), nodes);
                 nodes.forEach(node -> {
                     boots.forget(lease.runId(), node);
-                    add(lease.runId(), lease.cluster(), node);
+                    rows.add(lease.runId(), lease.cluster(), node);
                 });
                 record(
                         lease.runId(),
@@ -130,7 +118,7 @@ public final class LeftOutHosts {
     public void repeatTurns(String site, List<Target> hosts) {
         for (TurnProgress turn : repeatableTurns(site)) {
             if (hosts.stream().anyMatch(host -> host.cluster().equals(turn.name())) && series.requeue(site, turn)) {
-                record(site, "requeue", turn.name() + ": A host that was left out can be shut down now.");
+                record(site, "begin", turn.name() + ": A host that was left out can be shut down now.");
             }
         }
     }
@@ -140,15 +128,22 @@ public final class LeftOutHosts {
         transcript.note(runId, text);
     }
 
-    /** Whether the step began with a host that has been left out since. A retry must never accept a reboot unasked. */
+    /**
+     * Whether the step has failed on a host that was left out since, or while such a host died. A retry also accepts a
+     * reboot and vouches for unclear hosts, which only a person may do.
+     */
     public boolean explains(StepFailures.FailedStep step) {
-        return !StepFailureReason.UNEXPECTED_REBOOT.code().equals(step.failure().code())
-                && !values.lost(step.runId()).isEmpty()
-                && jdbc.sql("select count(*) from left_out_host where root_id = ? and left_out_at > ?")
-                                .params(step.runId(), step.since().atOffset(ZoneOffset.UTC))
-                                .query(Long.class)
-                                .single()
-                        > 0;
+        Failure failure = step.failure();
+        List<String> lost = values.lost(step.runId());
+        if (StepFailureReason.UNEXPECTED_REBOOT.code().equals(failure.code()) || !lost.containsAll(failure.unclear())) {
+            return false;
+        }
+        List<String> named = NodeSelector.namesIn(failure.node());
+        return rows.of(step.runId()).entrySet().stream()
+                .filter(host ->
+                        lost.contains(host.getKey().node()) && host.getValue().isAfter(step.since()))
+                .anyMatch(host -> named.contains(host.getKey().node())
+                        || host.getValue().isBefore(step.until().plus(NOTICED_WITHIN)));
     }
 
     /** Returns the hosts that have a part in the shutdown of a cluster or site. */
@@ -163,11 +158,8 @@ public final class LeftOutHosts {
         }
         List<String> repeatable =
                 repeatableTurns(shutdown).stream().map(TurnProgress::name).toList();
-        jdbc.sql(
-                        "select cluster, node from left_out_host where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)")
-                .params(shutdown, shutdown)
-                .query((row, index) -> new Target(row.getString(1), row.getString(2)))
-                .list()
+        rows.of(shutdown)
+                .keySet()
                 .forEach(host -> parts.put(
                         host, repeatable.contains(host.cluster()) ? HostPart.LEFT_BEHIND : HostPart.LEFT_OUT));
         return parts;

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param goesOff whether the shutdown of its cluster powers it off. A client, for example, stays on
  * @param bootedAt empty if it is silent, or its uptime cannot be read
- * @param isBootRequested whether Quiesce has caused that boot
+ * @param isBootExplained whether Quiesce has caused that boot, or a peer was seen to stay up through it
  * @param isPatching whether a patch of ours is not seen to have ended
  * @param silence the time from the first probe that it has missed to the latest
  */
@@ -21,7 +21,7 @@ public record WatchedHost(
         boolean goesOff,
         Sighting sighting,
         Optional<Instant> bootedAt,
-        boolean isBootRequested,
+        boolean isBootExplained,
         boolean isPatching,
         Duration silence) {
 
@@ -47,7 +47,7 @@ public record WatchedHost(
         return bootedAt.filter(boot -> !boot.isAfter(time)).isPresent();
     }
 
-    public boolean hasBootedByItself(Instant since) {
-        return !isBootRequested && bootedAt.filter(since::isBefore).isPresent();
+    public boolean hasUnexplainedBoot(Instant since) {
+        return !isBootExplained && bootedAt.filter(since::isBefore).isPresent();
     }
 }

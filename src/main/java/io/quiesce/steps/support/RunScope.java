@@ -46,6 +46,16 @@ public record RunScope(Lease lease, Cluster cluster) {
         return selectedNodes(selector).stream().filter(not(leaveOut()::has)).toList();
     }
 
+    /** Returns the remaining nodes or, if there are none, those that were lost on battery: they may be back. */
+    public List<Target> remainingOrLost(String selector, List<String> lost) {
+        return targets(
+                leavesOutAll(selector)
+                        ? selectedNodes(selector).stream()
+                                .filter(lost::contains)
+                                .toList()
+                        : remainingNodes(selector));
+    }
+
     public boolean leavesOutAll(String selector) {
         return refusal(selector).isEmpty() && remainingNodes(selector).isEmpty();
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts change during a power failure, and nobody reports that. */
 class FailureAsStateStoriesIT extends BatteryStory {
@@ -108,6 +109,40 @@ class FailureAsStateStoriesIT extends BatteryStory {
 
         assertThat(hosts.apps.off()).containsExactly("db-1", "db-2");
         assertThat(site.isLocked()).isTrue();
+    }
+
+    @Test
+    void aFencedHostRaisesNoDoubtOnceItsPeersAreOff() {
+        heldUpInFirstTier(GO_ON);
+        hosts.apps.rebootByHand("db-2");
+        passUnattended(1);
+
+        hosts.apps.cutPower("db-1");
+        passUnattended(6);
+
+        assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFlushedNodeThatDiesIsLeftOutAndIsFlushedAgainIfItComesBackWithAGuest(boolean comesBack) {
+        ups.approveInAdvance("cluster=ovs" + GO_ON);
+        hosts.ovs.fault("ovs-e1", Fault.INHIBITOR);
+        hosts.ovs.fault("ovs-e2", Fault.INHIBITOR);
+        report("ovs").passes("Task_DeleteSnapshots");
+        hosts.ovs.cutPower("ovs-e1");
+        passUnattended(1);
+
+        if (comesBack) {
+            hosts.ovs.switchOnByHand("ovs-e1");
+            hosts.ovs.startWorkload("web01");
+        }
+        hosts.ovs.fix("ovs-e2", Fault.INHIBITOR);
+        passUnattended(3);
+
+        assertThat(hosts.ovs.off()).contains("ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
+        assertThat(hosts.ovs.runs("web01")).isFalse();
+        assertThat(hosts.ovs.writes.isUnflushed("ovs-e1")).isFalse();
     }
 
     @Test

@@ -103,7 +103,8 @@ public final class OutstandingOfShutdown {
         ShutdownPlan plan =
                 plans.latest(runId, SurveyedShutdown.class).orElseThrow().plan();
         return Stream.concat(
-                        plan.machines().stream().map(MachineToStop::node),
+                        Stream.concat(plan.machines().stream(), records.of(runId).machines().stream())
+                                .map(MachineToStop::node),
                         plan.pools().stream()
                                 .filter(pool -> !pool.volumes().isEmpty())
                                 .map(PoolToFlush::node))

@@ -14,8 +14,10 @@ import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.UnmetPrecondit
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Waits;
@@ -121,8 +123,19 @@ final class PowerOffNodes implements Step {
         }
         Optional<Outcome> refusal = plan.ofOneServer()
                 ? mayStop.ask(context, name(), machineIds.keySet())
-                : usedByGuestThatStays(context, machineIds.keySet());
+                : guestsOfLostNodes(context, plan, going).or(() -> usedByGuestThatStays(context, machineIds.keySet()));
         return refusal.orElseGet(() -> powerOff(context, machineIds));
+    }
+
+    /** A node that was left out on battery after the plan is excused only while it is silent. */
+    private Optional<Outcome> guestsOfLostNodes(StepContext context, ShutdownPlan plan, Set<String> going) {
+        LeaveOut leftOut = LeaveOut.of(context.lease());
+        Map<Target, String> writers = new TreeMap<>();
+        RunningGuests.read(plan, node -> !leftOut.has(node), context)
+                .running()
+                .forEach((node, guests) -> writers.put(node, PowerOffSentences.machinesRun(guests)));
+        return PowerOffSentences.onNodes(OpenVStorageFailureReason.GUESTS_MAY_RUN, writers)
+                .map(failure -> Outcome.failed(failure.withObjects(List.copyOf(going))));
     }
 
     /** To leave a node on excuses its own volumes, but not what its guests still write to those of other nodes. */

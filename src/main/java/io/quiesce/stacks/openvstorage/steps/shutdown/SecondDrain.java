@@ -27,6 +27,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.Waits;
@@ -121,10 +122,11 @@ public final class SecondDrain {
         return outcome;
     }
 
-    /** The nodes that a person skipped in the drain and that answer again. They would go off without a flush. */
+    /** The nodes that were skipped in the drain or lost on battery, and that answer again. They would go off without a flush. */
     private Set<String> recovered(StepContext context, ShutdownPlan plan) {
         Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
         nodes.addAll(decisions.skipped(context.runId(), FLUSH_STEPS));
+        nodes.addAll(LeaveOut.of(context.lease()).names());
         nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
         nodes.removeAll(PowerOffSelection.leftOn(decisions, context.runId()));
         if (!nodes.isEmpty()) {
