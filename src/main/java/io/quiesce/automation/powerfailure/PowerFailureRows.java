@@ -61,8 +61,8 @@ final class PowerFailureRows {
         OffsetDateTime now = OffsetDateTime.now(clock);
         String sql = latest.isPresent()
                 ? """
-  update power_failure set failed_at = ?, reported_at = ?, reported_by = ?, refused_at = null,
-  back_at = null, in_doubt = false, settled = (settled or ?), version = version + 1 where cluster = ?"""
+                update power_failure set failed_at = ?, reported_at = ?, reported_by = ?, refused_at = null,
+                back_at = null, in_doubt = false, settled = (settled or ?), version = version + 1 where cluster = ?"""
                 : "insert into power_failure (failed_at, reported_at, reported_by, settled, cluster) values (?, ?, ?, ?, ?)";
         try {
             // a new failure is stored as settled, so that the report makes its first move, and not a timer

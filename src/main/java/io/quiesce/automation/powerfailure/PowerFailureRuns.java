@@ -64,8 +64,8 @@ final class PowerFailureRuns implements AutomaticAnswers {
         String update = "update power_failure_run set reported_at = ? where root_id = ?";
         String insert =
                 """
-insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
-values (?, ?, ?, ?, ?, ?, ?)""";
+                insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
+                values (?, ?, ?, ?, ?, ?, ?)""";
         if (jdbc.sql(update).params(reported, run).update() == 0) {
             jdbc.sql(insert)
                     .params(run, failure.cluster(), isOwn, failure.reportedBy(), reported, reported, replaced)
@@ -83,8 +83,8 @@ values (?, ?, ?, ?, ?, ?, ?)""";
     List<Link> of(PowerFailure failure) {
         String rest =
                 """
-join run on id = root_id where r.cluster = ? and reported_at >= ?
-and root_id not in (select root_id from yielding_run) order by started_at desc, replaced_runs desc""";
+                join run on id = root_id where r.cluster = ? and reported_at >= ?
+                and root_id not in (select root_id from yielding_run) order by started_at desc, replaced_runs desc""";
         return select(rest, failure.cluster(), failure.failedAt().atOffset(ZoneOffset.UTC))
                 .list();
     }
@@ -128,10 +128,10 @@ and root_id not in (select root_id from yielding_run) order by started_at desc, 
     Map<Target, Instant> bootRequests(PowerFailure failure) {
         String sql =
                 """
-select c.cluster, c.node, max(c.sent_at) as sent_at from yielding_run y
-left join child_run k on k.parent_id = y.root_id join command c on c.root_id = coalesce(k.child_id, y.root_id)
-where y.reported = ? and y.since >= ? and (c.line = 'power on' or c.command_id like '%.reboot')
-group by c.cluster, c.node""";
+                select c.cluster, c.node, max(c.sent_at) as sent_at from yielding_run y
+                left join child_run k on k.parent_id = y.root_id join command c on c.root_id = coalesce(k.child_id, y.root_id)
+                where y.reported = ? and y.since >= ? and (c.line = 'power on' or c.command_id like '%.reboot')
+                group by c.cluster, c.node""";
         Map<Target, Instant> requests = new HashMap<>();
         jdbc.sql(sql)
                 .params(failure.cluster(), failure.failedAt().atOffset(ZoneOffset.UTC))
@@ -145,9 +145,9 @@ group by c.cluster, c.node""";
     List<OpenTask> tasksOf(String run) {
         String sql =
                 """
-select t.id, coalesce(t.element, ''), t.name, t.run, t.assignee is not null, %s from %s t
-where t.run = ? or t.run in (select child_id from child_run where parent_id = ?)
-order by 6, t.since, t.id""";
+                select t.id, coalesce(t.element, ''), t.name, t.run, t.assignee is not null, %s from %s t
+                where t.run = ? or t.run in (select child_id from child_run where parent_id = ?)
+                order by 6, t.since, t.id""";
         return jdbc.sql(sql.formatted(IS_TOLD, EngineViews.TASKS))
                 .params(run, run)
                 .query((row, index) -> new OpenTask(
@@ -176,10 +176,10 @@ order by 6, t.since, t.id""";
     public Set<String> pendingTasks() {
         String sql =
                 """
-select t.id from %s t left join child_run c on c.child_id = t.run
-join power_failure_run r on r.root_id = coalesce(c.parent_id, t.run)
-join power_failure f on f.cluster = r.cluster
-where not f.settled and not %s""";
+                select t.id from %s t left join child_run c on c.child_id = t.run
+                join power_failure_run r on r.root_id = coalesce(c.parent_id, t.run)
+                join power_failure f on f.cluster = r.cluster
+                where not f.settled and not %s""";
         return jdbc.sql(sql.formatted(EngineViews.TASKS, IS_TOLD))
                 .query((row, index) -> row.getString(1))
                 .set();

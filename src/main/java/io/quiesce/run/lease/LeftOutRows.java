@@ -38,8 +38,8 @@ public final class LeftOutRows {
     public Map<Target, Instant> of(String runId) {
         String sql =
                 """
-select cluster, node, left_out_at from left_out_host
-where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)""";
+                select cluster, node, left_out_at from left_out_host
+                where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)""";
         Map<Target, Instant> hosts = new HashMap<>();
         jdbc.sql(sql).params(runId, runId).query(row -> {
             hosts.put(

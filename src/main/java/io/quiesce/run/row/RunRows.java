@@ -62,10 +62,10 @@ public final class RunRows {
     public List<String> runbooksStartedSince(Instant since, List<String> clusters) {
         String sql =
                 """
-select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and parent_id is null
-and (cluster in (:clusters)
-     or id in (select site_run from lease where cluster in (:clusters))
-     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))""";
+                select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and parent_id is null
+                and (cluster in (:clusters)
+                     or id in (select site_run from lease where cluster in (:clusters))
+                     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))""";
         return jdbc.sql(sql)
                 .param("since", since.atOffset(ZoneOffset.UTC))
                 .param("clusters", clusters)

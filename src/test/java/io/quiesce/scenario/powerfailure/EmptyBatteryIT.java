@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.Part;
+import io.quiesce.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
+import io.quiesce.scenario.Run;
 import io.quiesce.scenario.Unpacked;
 import io.quiesce.scenario.engines.Forked;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The engine is killed during a power failure that the real Network UPS Tools have reported. */
+/** Real engines during a power failure. The Network UPS Tools report those in which an engine is killed. */
 @Tag(Part.PROGRAMS)
 class EmptyBatteryIT {
 
@@ -40,7 +45,7 @@ class EmptyBatteryIT {
     private int port;
 
     @BeforeEach
-    void aSiteIsApprovedInAdvance() throws IOException {
+    void startLab() throws IOException {
         Nut.PROGRAMS.forEach(Unpacked::program);
         processes.push(Forked.lab(directory, 0.05));
         int lab = processes.peek().awaitPort();
@@ -51,9 +56,11 @@ class EmptyBatteryIT {
                 inventory,
                 Files.readString(inventory)
                         .replaceFirst(
-                                "(?s)  sites:.*",
+                                "  sites:\n( {4}.*\n)+",
                                 "  sites: [{name: room, tiers: [[hosts-lab], [ceph-lab]], battery: 6m}]\n"));
-        startEngine();
+    }
+
+    private void approveInAdvance() {
         String until = LocalDate.now().plusDays(1).toString();
         new Desk(port, "operator")
                 .post("/in-advance?cluster=room&ifNotReady=go-on&reason=batteries&until=" + until, null);
@@ -108,7 +115,37 @@ class EmptyBatteryIT {
         assertThat(ceph.effects("shutdown requested")).hasSize(4);
     }
 
+    @Test
+    void twoEnginesMakeEachMoveOnce() {
+        String database = Postgres.empty().url();
+        List<Integer> ports = new ArrayList<>();
+        for (String name : List.of("east", "west")) {
+            processes.push(Forked.engineOn(directory, database, List.of(), List.of(), "--quiesce.work.engine=" + name));
+            port = processes.peek().awaitPort();
+            ports.add(port);
+        }
+        approveInAdvance();
+        applications.fault("db-1", "service-will-not-stop", Map.of("service", "ledger"));
+        Run draft = Run.start(port, "hosts-shutdown", Map.of("cluster", "hosts-lab", "reason", "draft"));
+        draft.awaitTask("Task_ApprovePlan");
+
+        ports.parallelStream().forEach(each -> new Desk(each, "powersupply").post("/power-failure?cluster=room", null));
+        await().atMost(PATIENCE).until(() -> applications.off().contains("db-2"));
+        applications.power("db-1", "off");
+
+        awaitAllOff();
+        JdbcClient jdbc = JdbcClient.create(new DriverManagerDataSource(database));
+        await().atMost(PATIENCE).until(() -> jdbc.sql("select settled from power_failure")
+                .query(Boolean.class)
+                .single());
+        assertThat(approvedShutdowns("site")).hasSize(1);
+        assertThat(jdbc.sql("select choice from decision").query(String.class).list())
+                .containsOnlyOnce("reject", "leave-out");
+    }
+
     private void killEngineInFirstTier(Path root) throws IOException, InterruptedException {
+        startEngine();
+        approveInAdvance();
         try (Nut nut = new Nut(root, port, "room")) {
             nut.start("");
             nut.set("myups", "OB", LOW_BATTERY);
