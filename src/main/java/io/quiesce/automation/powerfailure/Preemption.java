@@ -13,6 +13,7 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -145,11 +146,13 @@ final class Preemption {
     }
 
     private Worker worker(String run, List<OpenTask> tasks) {
+        Optional<Lease> lock = leases.ofRunIfAny(run);
         return new Worker(
-                leases.ofRunIfAny(run)
-                        .filter(lease -> lease.settings().containsKey(NodeSelector.NODE))
+                lock.filter(lease -> lease.settings().containsKey(NodeSelector.NODE))
                         .isPresent(),
-                !transcript.actLines(run).isEmpty(),
+                // an approved shutdown yields only after its hosts have booted, which has ended all its changes
+                !transcript.actLines(run).isEmpty()
+                        && lock.filter(shutdowns::isUnderWay).isEmpty(),
                 !transcript.nodesWithOpenActs(run).isEmpty(),
                 !tasks.isEmpty(),
                 tasks.size() == 1 && tasks.get(0).isFailure() && refused.asksAboutBattery(run),
