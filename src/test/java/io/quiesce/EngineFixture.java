@@ -19,7 +19,11 @@ class EngineFixture {
     @Bean
     @Primary
     ScriptedCommandRunner nodes() {
-        return new ScriptedCommandRunner().when("true").prints("");
+        return new ScriptedCommandRunner()
+                .when("true")
+                .prints("")
+                .when("cat /proc/uptime")
+                .prints("86400.00 1.00");
     }
 
     @Bean
