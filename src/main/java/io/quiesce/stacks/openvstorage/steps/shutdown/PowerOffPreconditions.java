@@ -72,12 +72,12 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     }
 
     private Optional<Failure> unfinishedFlush(BeforePowerOff seen) {
-        List<String> promised = promisedVolumes();
-        if (!seen.askedOff().isEmpty() || promised.isEmpty()) {
+        if (!seen.askedOff().isEmpty()) {
             return Optional.empty();
         }
         if (seen.flush().isEmpty()) {
-            return Optional.of(PowerOffSentences.noFlush(promised));
+            List<String> promised = promisedVolumes();
+            return promised.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.noFlush(promised));
         }
         long left = seen.consent().uncovered(seen.flush().get(seen.flush().size() - 1));
         return left == 0 ? Optional.empty() : Optional.of(PowerOffSentences.notFlushed(left));

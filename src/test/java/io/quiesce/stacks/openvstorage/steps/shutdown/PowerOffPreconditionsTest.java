@@ -21,6 +21,7 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsent;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
@@ -62,6 +63,13 @@ class PowerOffPreconditionsTest {
         return Stream.of(nodes)
                 .map(node -> new NodeToPowerOff(node, "id-" + node))
                 .toList();
+    }
+
+    private static ShutdownPlan withoutVolumes(
+            String server, List<NodeToPowerOff> extras, List<NodeToPowerOff> masters) {
+        return new ShutdownPlan(
+                "ovs", server, List.of(), List.of(), List.of(), extras, masters, List.of(), List.of(), Map.of(),
+                List.of());
     }
 
     private static final Target E1 = new Target("ovs", "e1");
@@ -236,6 +244,46 @@ class PowerOffPreconditionsTest {
         assertThat(withoutMasters("m1", "m2").canVolumesBeAsked()).isFalse();
     }
 
+    @Test
+    void halfOfTheMastersCannotTellAboutVolumes() {
+        ShutdownPlan ofTwo = withoutVolumes("", entries(), entries("m1", "m2"));
+        ShutdownRecord record = ShutdownRecord.EMPTY.withStopped("m1", Instant.EPOCH);
+
+        assertThat(new PowerOffPreconditions(ofTwo, record, Set.of()).canVolumesBeAsked())
+                .isFalse();
+    }
+
+    private static PowerOffPreconditions ofEmptyExtra() {
+        return new PowerOffPreconditions(
+                withoutVolumes("e1", entries("e1"), entries()), ShutdownRecord.EMPTY, Set.of());
+    }
+
+    @Test
+    void volumesAreAskedAboutIfThePlanHasNoMaster() {
+        assertThat(ofEmptyExtra().canVolumesBeAsked()).isTrue();
+    }
+
+    @Test
+    void anUnflushedVolumeThatCameAfterThePlanIsOwed() {
+        assertThat(owed(ofEmptyExtra(), flushed(false))).isEmpty();
+        assertThatOwed(ofEmptyExtra(), flushed(false, 1)).hasReason(FLUSH_UNFINISHED);
+    }
+
+    @Test
+    void writesSinceTheFlushAreOwed() {
+        ShutdownRecord written = ShutdownRecord.EMPTY.withSecondFlush(SecondFlushState.DUE);
+
+        assertThatOwed(new PowerOffPreconditions(PLAN, written, Set.of()), flushed(false, 0))
+                .hasReason(FLUSH_UNFINISHED);
+    }
+
+    @Test
+    void neitherAnIdleVolumeNorALeftOutVPoolIsAwaited() {
+        assertThat(owed(debts(), withVolume(VolumeState.PRESENT, false))).isEmpty();
+        assertThat(debts().isOnItsWay(withVolume(VolumeState.PRESENT, false))).isFalse();
+        assertThat(owed(debts("vp1"), withVolume(VolumeState.PENDING, false))).isEmpty();
+    }
+
     // Virtual machines
 
     private static BeforePowerOff withMachines(Map<Target, List<VirtualMachine>> running, Map<Target, String> unknown) {
@@ -268,18 +316,7 @@ class PowerOffPreconditionsTest {
 
     @Test
     void noSkipExcusesRunningGuestsOnASingleServer() {
-        ShutdownPlan ofM1 = new ShutdownPlan(
-                "ovs",
-                "m1",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                entries("m1"),
-                List.of(),
-                List.of(),
-                Map.of(),
-                List.of());
+        ShutdownPlan ofM1 = withoutVolumes("m1", entries(), entries("m1"));
         RunningGuests guests = new RunningGuests(
                 Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))), Map.of());
 
@@ -317,6 +354,9 @@ class PowerOffPreconditionsTest {
 
         assertThat(debts().first(earlier(answers)))
                 .hasValueSatisfying(failure -> assertThat(failure.objects()).containsExactly("m1"));
+        assertThat(withoutMasters("m1").first(earlier(answers)))
+                .as("it is up again")
+                .isPresent();
         assertThat(debts().first(earlier(silent))).isEmpty();
     }
 
