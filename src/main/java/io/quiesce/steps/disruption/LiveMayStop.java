@@ -173,22 +173,9 @@ final class LiveMayStop implements MayStop {
         Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
         return javaStack(scope)
                 .map(stack -> stack.findObstaclesToStopping(context, going))
-                .map(found -> new StopObstacles(
-                        unaccepted(
-                                found.findings(),
-                                approved.map(StoredPlan::findings).orElse(List.of())),
-                        found.unreadable()))
+                .map(found ->
+                        found.notCoveredBy(approved.map(StoredPlan::findings).orElse(List.of())))
                 .orElseGet(() -> new StopObstacles(checks.obstacles(context, nodes, approved)));
-    }
-
-    static List<Finding> unaccepted(List<Finding> now, List<Finding> accepted) {
-        return now.stream()
-                .filter(finding -> switch (finding.severity()) {
-                    case BLOCKS -> true;
-                    case NEEDS_CONSENT -> accepted.stream().noneMatch(earlier -> earlier.covers(finding));
-                    case INFORMS -> false;
-                })
-                .toList();
     }
 
     private Optional<StackSupport> javaStack(RunScope scope) {

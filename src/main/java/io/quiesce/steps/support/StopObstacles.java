@@ -20,4 +20,16 @@ public record StopObstacles(List<Finding> findings, Map<String, String> unreadab
     public StopObstacles(List<Finding> findings) {
         this(findings, Map.of());
     }
+
+    /** Keeps the blocks, and the warnings that none of the accepted findings covers. */
+    public StopObstacles notCoveredBy(List<Finding> accepted) {
+        List<Finding> left = findings.stream()
+                .filter(finding -> switch (finding.severity()) {
+                    case BLOCKS -> true;
+                    case NEEDS_CONSENT -> accepted.stream().noneMatch(earlier -> earlier.covers(finding));
+                    case INFORMS -> false;
+                })
+                .toList();
+        return new StopObstacles(left, unreadable);
+    }
 }

@@ -82,8 +82,7 @@ public final class ArakoonCensus {
             List<ArakoonPeer> peers = framework.clusters().get(name);
             List<String> members =
                     peers == null ? presumedMembers(name, onEveryMaster.contains(name)) : configuredMembers(peers);
-            boolean isElsewhere = peers != null && members.isEmpty();
-            if (!isElsewhere) {
+            if (!members.isEmpty()) {
                 clusters.add(judge(name, members));
             }
         }

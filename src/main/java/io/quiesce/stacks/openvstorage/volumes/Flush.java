@@ -7,14 +7,20 @@ import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /** Decides about a flush: whom to ask for which vPool, who owns which volume, what is left. Pure functions. */
 public final class Flush {
+
+    /** Picks the report with more {@link #knowledge}. On a tie, picks the one with more work left. */
+    private static final BinaryOperator<Volume> BETTER =
+            BinaryOperator.maxBy(Comparator.comparingInt(Flush::knowledge).thenComparing(Volume::state));
 
     private Flush() {}
 
@@ -44,7 +50,7 @@ public final class Flush {
                 faults.put(target, report.faults());
             }
             for (Volume volume : report.volumes()) {
-                Volume bestSoFar = best.merge(volume.key(), volume, Flush::better);
+                Volume bestSoFar = best.merge(volume.key(), volume, BETTER);
                 if (volume.equals(bestSoFar) && volume.reportedByOwner()) {
                     holders.put(volume.key(), target);
                 }
@@ -70,14 +76,6 @@ public final class Flush {
         List<Volume> owned =
                 all.volumes().stream().filter(volume -> volume.state().local()).toList();
         return new VolumeSample(owned, all.holders(), all.faults(), all.silentPools(), all.notRead());
-    }
-
-    /** Picks the report with more {@link #knowledge}. On a tie, picks the one with more work left. */
-    private static Volume better(Volume one, Volume other) {
-        if (knowledge(one) != knowledge(other)) {
-            return knowledge(one) > knowledge(other) ? one : other;
-        }
-        return other.state().compareTo(one.state()) > 0 ? other : one;
     }
 
     /** Ranks a report: 2 from the owner, 1 from a node that could not ask the owner, 0 from any other node. */

@@ -57,11 +57,4 @@ public record VolumeSample(
     public Map<String, List<Volume>> volumesByVPool() {
         return volumes.stream().collect(Collectors.groupingBy(Volume::vpool));
     }
-
-    /** The total size of the snapshots that have not reached the backend yet. Unknown sizes count as zero. */
-    public long waitingBytes() {
-        return volumes.stream()
-                .mapToLong(volume -> volume.waitingBytes().orElse(0))
-                .sum();
-    }
 }
