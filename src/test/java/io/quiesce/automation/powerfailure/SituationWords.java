@@ -38,6 +38,13 @@ final class SituationWords {
 
     private static final Instant NOW = Instant.parse("2026-03-14T03:00:00Z");
     private static final long DAY = 86_400;
+    private static final Map<String, PowerState> POWER = Map.of(
+            "off",
+            new PowerState.Off(),
+            "powered",
+            new PowerState.On(),
+            "unknown",
+            new PowerState.PowerUnknown("no answer"));
 
     private final Map<String, String> values = new HashMap<>();
     private final Set<String> unused;
@@ -144,9 +151,8 @@ final class SituationWords {
         CommandResult probe = isUp || has("unreadable")
                 ? new Exited(0, Output.EMPTY, Output.EMPTY)
                 : new NotStarted(Reason.REFUSED, "refused");
-        Optional<PowerState> power = has("off")
-                ? Optional.of(new PowerState.Off())
-                : has("powered") ? Optional.of(new PowerState.On()) : Optional.empty();
+        Optional<PowerState> power =
+                POWER.keySet().stream().filter(this::has).findFirst().map(POWER::get);
         WatchedHost seen = new WatchedHost(
                 new Target(has("elsewhere") ? "other" : "lab", name),
                 !has("client"),

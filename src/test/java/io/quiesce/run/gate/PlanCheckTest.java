@@ -12,7 +12,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.Surveyed;
 import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ServicesForSteps;
@@ -23,7 +23,7 @@ import io.quiesce.steps.planning.DrawnActs;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.survey.DrawnPlanner;
-import java.time.Clock;
+import io.quiesce.steps.survey.SurveyedDiagram;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ class PlanCheckTest {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+    private final Plans plans = kept.plans();
 
     private String planHash = "";
     private String stop = STOP;
@@ -92,18 +92,20 @@ class PlanCheckTest {
     }
 
     private PlanCheck.Pass pass(String task, String bean, Map<String, String> inputs) {
-        return check.passForChanges(
-                new StepContext(
-                        RUN,
-                        "work",
-                        task,
-                        "olga",
-                        inputs,
-                        0,
-                        Instant.EPOCH,
-                        new ScriptedCommandRunner(),
-                        ServicesForSteps.BARE),
-                bean);
+        return check.passForChanges(at(task, inputs), bean);
+    }
+
+    private static StepContext at(String task, Map<String, String> inputs) {
+        return new StepContext(
+                RUN,
+                "work",
+                task,
+                "olga",
+                inputs,
+                0,
+                Instant.EPOCH,
+                new ScriptedCommandRunner(),
+                ServicesForSteps.BARE);
     }
 
     private void send(String node, String line) {
@@ -173,7 +175,8 @@ class PlanCheckTest {
         approve();
 
         assertThatRefusal(() -> pass("Task_Stop", "runCommand", inputs("stop all")))
-                .hasReason(GateRefusal.NOT_IN_PLAN);
+                .hasReason(GateRefusal.NOT_IN_PLAN)
+                .mentions("stop all");
         assertThatRefusal(() -> pass("Task_New", "runCommand", inputs(STOP))).hasReason(GateRefusal.NOT_IN_PLAN);
     }
 
@@ -184,6 +187,7 @@ class PlanCheckTest {
         PlanCheck.Pass planned = pass("Task_Off", "powerOffNodes", Map.of());
 
         planned.require(new Target("test-ovs", "n2"), off);
+        assertThatRefusal(() -> planned.require(new Target("other", "n2"), off)).hasReason(GateRefusal.NOT_IN_PLAN);
         assertThatRefusal(() -> planned.require(new Target("test-ovs", "n1"), off))
                 .hasReason(GateRefusal.NOT_IN_PLAN);
         assertThatRefusal(() -> pass("Task_Off", "forceOffNodes", Map.of()).require(new Target("test-ovs", "n2"), off))
@@ -225,5 +229,91 @@ class PlanCheckTest {
         plans.keep(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
 
         assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aRefusalNamesQuiescesOwnStepsAndCommandsByTheirIds() {
+        approve();
+        Command off = Command.lastAct("power-off", "poweroff", DEADLINE);
+
+        assertThatRefusal(() -> pass("Task_New", "rebootHosts", Map.of("nodes", "all")))
+                .mentions("Task_New");
+        assertThatRefusal(
+                        () -> pass("Task_Stop", "runCommand", inputs(STOP)).require(new Target("test-ovs", "n1"), off))
+                .mentions("power-off");
+    }
+
+    @Test
+    void aChangeThatWasSentUnderAnEarlierPlanMayBeAskedForItsResult() {
+        approve();
+        kept.jdbc()
+                .sql(
+                        """
+                insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at)
+                values ('command', ?, 'work', 'Task_Stop', 'olga', 'test-ovs', 'n1', 'act', 'stop old', '', current_timestamp)""")
+                .param(RUN)
+                .update();
+
+        assertThatCode(() -> send("n1", "stop old")).doesNotThrowAnyException();
+        assertThatRefusal(() -> send("n2", "stop old")).hasReason(GateRefusal.NOT_IN_PLAN);
+    }
+
+    private void readUnplanned(String bean) {
+        check.passForReads(at("Task_New", Map.of("nodes", "all", "command", "wipe")), bean);
+    }
+
+    @Test
+    void afterTheApprovalADrawnStepReadsOnlyWhatWasPlanned() {
+        plan();
+        assertThatCode(() -> readUnplanned("runCommand")).doesNotThrowAnyException();
+
+        plans.approve(RUN, "olga");
+        assertThatRefusal(() -> readUnplanned("runCommand")).hasReason(GateRefusal.NOT_IN_PLAN);
+        assertThatCode(() -> readUnplanned("powerOffNodes")).doesNotThrowAnyException();
+    }
+
+    /** Approves a plan without permits, as earlier releases stored it. */
+    private void approveReleased(String cluster, boolean listsEveryCommand, String survey) {
+        String body =
+                """
+                {"cluster":"%s","hash":"off","acts":[],"findings":[],"drawn":[],"listsEveryCommand":%s}"""
+                        .formatted(cluster, listsEveryCommand);
+        planHash = PlanDocument.parse(body).fingerprint(OffPlan.class);
+        plans.keep(RUN, cluster, planHash, body, survey);
+        plans.approve(RUN, "olga");
+    }
+
+    @Test
+    void aReleasedPlanLimitsReadOnlyCommandsIfItListsThem() {
+        approveReleased("test-ovs", false, "look");
+        assertThatCode(() -> readUnplanned("runCommand")).doesNotThrowAnyException();
+
+        approveReleased("test-ovs", true, "look");
+        assertThatRefusal(() -> readUnplanned("runCommand")).hasReason(GateRefusal.NOT_IN_PLAN);
+    }
+
+    @Test
+    void aStepInJavaIsNotComparedWithAnUnapprovedOrAReleasedPlan() {
+        plan();
+        assertThat(pass("Task_Off", "powerOffNodes", Map.of())).isSameAs(PlanCheck.Pass.ANYTHING);
+
+        approveReleased("test-ovs", true, "look");
+        assertThat(pass("Task_Off", "powerOffNodes", Map.of())).isSameAs(PlanCheck.Pass.ANYTHING);
+    }
+
+    @Test
+    void thePlanOfAnotherClusterIsRefused() {
+        approveReleased("other", true, "look");
+
+        assertThatRefusal(() -> check.requireApproved(RUN)).hasReason(GateRefusal.PLAN_FOR_OTHER_CLUSTER);
+    }
+
+    @Test
+    void theCallerChoosesTheTypeOnlyOfAPlanThatNamesNone() {
+        approveReleased("test-ovs", false, null);
+        assertThat(check.requireApprovedOfAnyType(RUN, OffPlan.class)).isInstanceOf(OffPlan.class);
+
+        approve();
+        assertThat(check.requireApprovedOfAnyType(RUN, SurveyedDiagram.class)).isInstanceOf(OffPlan.class);
     }
 }

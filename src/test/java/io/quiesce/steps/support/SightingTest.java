@@ -142,6 +142,20 @@ class SightingTest {
                 .isEqualTo("in an unknown state: its port is closed, but its power state could not be read: busy");
     }
 
+    @Test
+    void knowsWhenOnlyTheNetworkSaysThatItIsDown() {
+        assertThat(seen(CLOSED).isDownByNetworkAlone()).isTrue();
+        assertThat(seen(CLOSED, new Off()).isDownByNetworkAlone()).isFalse();
+        assertThat(seen(ANSWERS).isDownByNetworkAlone()).isFalse();
+    }
+
+    @Test
+    void isLockedOutOnlyByARefusedLogin() {
+        assertThat(seen(CLOSED, new PowerUnknown("401", true)).isLockedOut()).isTrue();
+        assertThat(seen(CLOSED, new PowerUnknown("busy")).isLockedOut()).isFalse();
+        assertThat(seen(CLOSED, new On()).isLockedOut()).isFalse();
+    }
+
     private static Sighting seen(CommandResult probe) {
         return new Sighting(probe, Optional.empty());
     }

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
 import io.quiesce.stacks.openvstorage.node.ArakoonPeer;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.node.Framework;
@@ -24,12 +26,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ArakoonCensusTest {
 
     private final Map<String, Fixtures.NodeBuilder> nodes = new HashMap<>();
     private final Map<Target, Reading<NodeFacts>> readings = new HashMap<>();
     private final Map<Target, Reading<Map<String, MemberState>>> answers = new HashMap<>();
+    private Cluster inventory = Fixtures.cluster();
 
     @BeforeEach
     void threeMastersInStep() {
@@ -46,7 +51,7 @@ class ArakoonCensusTest {
         Map<Target, Reading<NodeFacts>> all = new HashMap<>();
         nodes.forEach((name, node) -> all.put(at(name), read(node.build())));
         all.putAll(readings);
-        return ArakoonCensus.count(Fixtures.cluster(), all, answers);
+        return ArakoonCensus.count(inventory, all, answers);
     }
 
     private ArakoonCluster cluster(String name) {
@@ -286,6 +291,50 @@ class ArakoonCensusTest {
         });
 
         assertThat(clusters()).isEmpty();
+    }
+
+    @Test
+    void onlyAMasterShowsWhichStoreIsUsed() {
+        nodes.get("e1").era = ReleaseEra.CONFIG_STORE;
+
+        assertThat(clusters()).extracting(ArakoonCluster::name).containsExactly("ovsdb", "voldrv");
+    }
+
+    @Test
+    void noClusterIsPresumedOnceTheConfigurationIsKnown() {
+        nodes.get("m1").era = ReleaseEra.CONFIG_STORE;
+        configured("ovsdb", "m1", "m2", "m3");
+
+        assertThat(clusters()).extracting(ArakoonCluster::name).containsExactly("ovsdb", "voldrv");
+    }
+
+    /** The member x4 is not in the inventory. To drop it would turn two of four into a majority. */
+    @ParameterizedTest
+    @CsvSource({"m3, 10.0.0.3, m3", "e1, 10.0.0.3, e1", "e1, 127.0.0.1, x3"})
+    void aSilentNodeIsKnownByItsAddressAndStandsForOneMember(String silent, String address, String member) {
+        List<Node> moved = inventory.nodes().stream()
+                .map(node ->
+                        node.name().equals(silent) ? new Node(silent, address, 22, node.roles(), Fixtures.ssh()) : node)
+                .toList();
+        inventory = new Cluster("ovs", OpenVStorage.STACK, moved, List.of());
+        List<ArakoonPeer> peers = List.of(
+                new ArakoonPeer("m1", ""),
+                new ArakoonPeer("m2", ""),
+                new ArakoonPeer("x3", address),
+                new ArakoonPeer("x4", "10.0.0.4"));
+        nodes.get("m1").framework = new Framework(Map.of("ovsdb", peers), Set.of());
+        readings.put(at(silent), unreachable());
+
+        assertThat(members("ovsdb")).containsExactly("m1", "m2", member, "x4");
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(4, 2));
+    }
+
+    @Test
+    void aMemberMayBeNamedAfterItsHost() {
+        nodes.get("m3").hostname = "third";
+        configured("ovsdb", "m1", "m2", "third");
+
+        assertThat(members("ovsdb")).containsExactly("m1", "m2", "m3");
     }
 
     private Quorum quorumOf(String arakoon) {

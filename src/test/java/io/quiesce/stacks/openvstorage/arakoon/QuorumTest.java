@@ -30,6 +30,7 @@ class QuorumTest {
     @Test
     void refusesNonsense() {
         assertThatThrownBy(() -> new Quorum(0, 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Quorum(3, -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Quorum(3, 4)).hasMessageContaining("4 healthy of 3");
     }
 }

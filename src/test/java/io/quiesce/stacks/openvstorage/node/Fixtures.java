@@ -121,6 +121,7 @@ public final class Fixtures {
         public String hostname = "";
         public Optional<Duration> up = Optional.empty();
         public Framework framework = Framework.UNKNOWN;
+        public Map<String, String> unreadable = Map.of();
         public final List<ServiceUnit> services = new ArrayList<>();
 
         public NodeBuilder services(String... names) {
@@ -157,7 +158,7 @@ public final class Fixtures {
                     vpools,
                     up,
                     framework,
-                    Map.of());
+                    unreadable);
         }
     }
 

@@ -13,8 +13,11 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.stacks.openvstorage.arakoon.Quorum;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.node.ArakoonPeer;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
@@ -26,6 +29,7 @@ import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -183,5 +187,99 @@ class ObstaclesTest {
         guest("e2", new GuestDisk("web", "web.raw", Optional.of("vp1/b")), DomainState.RUNNING);
 
         assertThat(obstacles("vp1/b")).isEmpty();
+    }
+
+    @Test
+    void anUnidentifiedDiskIsNoObstacleToAServerWithoutVolumes() {
+        guest("e2", new GuestDisk("web", "web.raw", Optional.empty()), DomainState.RUNNING);
+        survey.volumes("e1");
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aGuestThatIsOffIsNoObstacleBesideOneThatRuns() {
+        report("e2", List.of(DISK_ON_E1), List.of(), List.of());
+        survey.machines("e2", machine("web", DomainState.SHUT_OFF), machine("db", DomainState.RUNNING));
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatReachesAnotherNodesVolumeThroughTheServerBlocks() {
+        client("e1", "10.0.0.2", "c");
+
+        assertThat(obstacles()).containsExactly(blocks("e1", ServerCode.NODE_USES_STORAGE, "e2", "e1", "vp1/c"));
+    }
+
+    @Test
+    void anOutsideClientAtTheServerIsLeftToTheFindingsOfItsVPool() {
+        client("e1", "192.0.2.7", "a");
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aMetadataSlaveWhoseVolumedriverIsDownDoesNotCount() {
+        report("e2", List.of(), List.of(), List.of("10.0.0.1", "10.0.0.3"));
+        VolumeDependencies address = new VolumeDependencies(List.of(), Map.of(), Set.of("10.0.0.3"));
+        survey.volumes.put(
+                at("m1"),
+                read(new VolumeReport(
+                        Set.of("vp2"), List.of(), List.of(), List.of(), Set.of(), Map.of(), Map.of(), address)));
+
+        assertWarnsOf(ServerCode.METADATA_WITHOUT_SLAVE);
+    }
+
+    @Test
+    void anotherNodeThatCannotListItsVolumesBlocks() {
+        survey.volumes.put(at("e2"), unreachable());
+
+        assertThat(obstacles())
+                .extracting(Finding::severity, Finding::code)
+                .containsExactly(tuple(FindingSeverity.BLOCKS, ServerCode.SECOND_COPY_UNKNOWN.id()));
+    }
+
+    @Test
+    void aMissingSecondCopyNamesTheErrorAndTheOtherSilentNodes() {
+        OptionalLong noSize = OptionalLong.empty();
+        survey.volumes(
+                "e2",
+                new Volume(
+                        "vp1",
+                        "b",
+                        Optional.of("vp1id-e2"),
+                        VolumeState.ERROR,
+                        "",
+                        noSize,
+                        noSize,
+                        List.of(),
+                        Optional.of("cache full")));
+        survey.readings.put(at("e1"), unreachable());
+        survey.readings.put(at("m3"), unreachable());
+
+        assertThat(obstacles())
+                .contains(blocks("e1", ServerCode.NO_SECOND_COPY_OWNERS_SILENT, "vp1/b (error: cache full)", "m3"));
+    }
+
+    @Test
+    void anUnreadableListOfArakoonMembersBlocksUnlessAnotherMasterHasOne() {
+        survey.nodes.get("m1").unreadable = Map.of("ovs-arakoon-ovsdb", "cut off");
+        assertThat(obstacles()).containsExactly(blocks("m1", ShutdownCode.ARAKOON_UNREAD, "cut off"));
+
+        survey.nodes.get("m2").framework =
+                new Framework(Map.of("ovsdb", List.of(new ArakoonPeer("id-m2", ""))), Set.of());
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aServerWithDisksDoesNotWaitForItself() {
+        survey.disks.put(at("b1"), Map.of("asd1", MountStatus.MOUNTED));
+        survey.disks.put(at("b2"), Map.of("asd2", MountStatus.MOUNTED));
+        survey.readings.put(at("b1"), unreachable());
+
+        assertThat(Obstacles.of(survey.build(), at("b1"), ALLOWED, Set.of()))
+                .extracting(Finding::code)
+                .containsExactly(ServerCode.QUORUM_KEPT.id());
     }
 }

@@ -187,4 +187,11 @@ class QuorumGuardTest {
         assertThatThrownBy(() -> new ArakoonCluster("x", Optional.empty(), List.of()))
                 .hasMessageContaining("no member");
     }
+
+    @Test
+    void aRefusalNamesOnlyTheOtherMembersThatNeedRepair() {
+        QuorumVerdict verdict = QuorumGuard.decide(List.of(arakoon("ovsdb", 3, 0b100)), "n0");
+
+        assertThat(QuorumGuard.sentence(verdict, "n0")).contains("n1 is down").doesNotContain("n0 is down");
+    }
 }

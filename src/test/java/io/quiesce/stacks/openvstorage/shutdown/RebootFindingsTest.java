@@ -4,6 +4,7 @@ import static io.quiesce.core.facts.Finding.blocks;
 import static io.quiesce.core.facts.Finding.needsConsent;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.at;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.machine;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.read;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +14,7 @@ import io.quiesce.stacks.openvstorage.arakoon.Quorum;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import java.util.List;
 import java.util.Map;
@@ -97,5 +99,13 @@ class RebootFindingsTest {
                 machine("running", DomainState.RUNNING));
 
         assertThat(rules("e1").stillOff(List.of("off", "running", "deleted"))).containsExactly("off");
+    }
+
+    @Test
+    void aStoppedBrokerReplacesNoOther() {
+        survey.rabbit.replaceAll((node, state) -> read(new RabbitState.BrokerStopped("stop_app")));
+
+        assertThat(blocking("m1")).containsExactly(blocks("m1", RebootCode.LAST_BROKER));
+        assertThat(blocking("e1")).isEmpty();
     }
 }

@@ -13,6 +13,7 @@ import io.quiesce.stacks.openvstorage.node.Fixtures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,5 +109,37 @@ class DtlTest {
         // n3 lists vp1, and finds no volume in it
         readings.put(at("n3"), read(seen()));
         isSafe(dtlIfN1Leaves());
+    }
+
+    @Test
+    void theNextNodeWaitsForNewLaggardsAndForWhatCannotBeListed() {
+        readings.put(
+                at("n1"), read(seen(logged("good", "OK_SYNC"), logged("new", "CATCHUP"), logged("old", "DEGRADED"))));
+        readings.put(at("n2"), unreachable());
+        readings.put(at("n3"), read(fault("vp3", VolumeState.VOLUMEDRIVER_DOWN)));
+
+        assertThat(Dtl.notInSync(Flush.sample(readings), Set.of("vp1/old"))).containsExactly("vp3", "n2", "vp1/new");
+    }
+
+    @Test
+    void aLogIsLostIfTheVolumeHadOneAndNowStandsAlone() {
+        readings.put(
+                at("n1"),
+                read(seen(
+                        logged("a", "OK_SYNC"),
+                        logged("b", "CATCHUP"),
+                        logged("c", "DEGRADED"),
+                        logged("d", "OK_STANDALONE"))));
+        List<String> hadLog = Dtl.withLog(Flush.sample(readings));
+        readings.put(
+                at("n1"),
+                read(seen(logged("a", "OK_STANDALONE"), logged("b", "OK_SYNC"), logged("d", "OK_STANDALONE"))));
+
+        assertThat(hadLog).containsExactly("vp1/a", "vp1/b", "vp1/c");
+        assertThat(Dtl.lost(Flush.sample(readings), hadLog)).containsExactly("vp1/a");
+    }
+
+    private static Volume logged(String id, String dtl) {
+        return volume(id, "vp1M1", VolumeState.PRESENT, dtl);
     }
 }

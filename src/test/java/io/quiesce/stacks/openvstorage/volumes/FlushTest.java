@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class FlushTest {
@@ -163,5 +164,41 @@ class FlushTest {
         assertThat(Flush.flushableByOwner(listing))
                 .isEqualTo(Map.of(at("n1"), List.of(mine), at("n2"), List.of(theirs)));
         assertThat(listing.stuck(Set.of())).containsExactly(dead, halted, lost.with(VolumeState.UNOWNED));
+    }
+
+    @Test
+    void aLaterClaimToBeFlushedDoesNotHideAPendingSnapshot() {
+        Volume pending = volume("vp1", "a", "vp1M1", VolumeState.PENDING);
+        VolumeSample sample = twoNodes(pending, volume("vp1", "a", "vp1M2", VolumeState.FLUSHED));
+
+        assertThat(Flush.flushableByOwner(sample)).isEqualTo(Map.of(at("n1"), List.of(pending)));
+    }
+
+    @Test
+    void aReportWithoutAnOwnerWinsOverNotLocalButNamesNoNodeToFlush() {
+        Volume ownerless = volume("vp1", "a", "", VolumeState.PRESENT);
+        VolumeSample sample = twoNodes(ownerless, volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL));
+
+        assertThat(sample.volumes()).containsExactly(ownerless);
+        assertThat(Flush.flushableByOwner(sample)).isEmpty();
+    }
+
+    @Test
+    void aMissingSnapshotNeedsNoPersonButOneThatIsLeftDoes() {
+        assertThat(VolumeState.of("missing").outstanding()).isTrue();
+        assertThat(VolumeState.of("left").stuck()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNREACHABLE, true, true", "UNOWNED, true, false", "OWNER_DOWN, false, false"})
+    void anUnownedVolumeCountsAsStoppedOnlyIfAllNodesAnswer(VolumeState state, boolean ifAllAnswer, boolean otherwise) {
+        Volume volume = volume("vp1", "a", "", state);
+        VolumeSample complete = sample(Map.of(at("n1"), read(seen(volume))));
+        VolumeSample silent = sample(Map.of(at("n1"), unreachable()));
+        VolumeSample faulty = sample(Map.of(at("n1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN))));
+
+        assertThat(complete.isStopped(volume)).isEqualTo(ifAllAnswer);
+        assertThat(silent.isStopped(volume)).isEqualTo(otherwise);
+        assertThat(faulty.isStopped(volume)).isEqualTo(otherwise);
     }
 }

@@ -150,7 +150,8 @@ public final class Fixtures {
         public List<RecoveryTask> tasks = List.of();
         Map<String, Long> blocks = Map.of();
         public final Map<String, Set<Integer>> ports = new TreeMap<>();
-        boolean jeopardy;
+        public boolean jeopardy;
+        public List<String> unread = List.of();
         public Actor actor = Actor.VCS;
         public boolean vcsAnswers = true;
 
@@ -336,7 +337,7 @@ public final class Fixtures {
                     new GabPorts(node.ports, node.jeopardy),
                     node.actor,
                     node.vcsAnswers ? Optional.of(vcs()) : Optional.empty(),
-                    List.of());
+                    node.unread);
         }
 
         public Reading<Member> look(String name) {

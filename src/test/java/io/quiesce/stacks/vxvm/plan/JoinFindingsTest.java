@@ -194,4 +194,15 @@ class JoinFindingsTest extends VxvmFindingAssertions {
                         blocks("cvm", JoinCode.CVM_FROZEN),
                         blocks("cvm_clus", VcsCode.GIVEN_UP, "vx3.lab", "ADMIN_WAIT"));
     }
+
+    @Test
+    void aNodeThatStillLeavesIsJudgedLikeAnyOtherMember() {
+        cvm = Cvm.ofFour();
+        cvm.node("vx1").leavers = Set.of(1);
+        cvm.systems.put("vx2.lab", "EXITED");
+
+        assertThat(graver())
+                .extracting(Finding::code)
+                .contains(CvmCode.NOT_QUIET.id(), CvmCode.NO_CLUSTER_MANAGER.id());
+    }
 }

@@ -12,6 +12,9 @@ import static io.quiesce.stacks.vxvm.cluster.Fixtures.silent;
 import static io.quiesce.stacks.vxvm.cluster.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.inventory.Application;
@@ -27,6 +30,7 @@ import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -83,8 +87,51 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         assertInforms("vx2", LeaveCode.APPLICATION_IS_HALTED, "reporting");
     }
 
+    @Test
+    void blocksWhenItIsUnknownWhetherAnApplicationRuns() {
+        LeaveSurvey survey = new LeaveSurvey(
+                "vx2",
+                cvm.look("vx2"),
+                cvm.opened(),
+                cvm.others(),
+                cvm.survey().later(),
+                Set.of(),
+                Map.of("reporting", "exit code 127"),
+                Map.of());
+        Finding unknown = blocks("vx2", LeaveCode.APPLICATION_UNKNOWN, "reporting", "exit code 127");
+
+        assertThat(LeaveFindings.of(cvm.cluster(), survey, cvm.plan())).contains(unknown);
+        assertThat(LeaveFindings.afterLeave(cvm.cluster(), survey, cvm.plan())).contains(unknown);
+    }
+
+    @Test
+    void aNodeThatHasLeftMustBeAbleToJoinAgain() {
+        cvm.left("vx2").groups.get("cvm").frozen = true;
+
+        assertThat(LeaveFindings.afterLeave(cvm.cluster(), cvm.survey(), cvm.plan()))
+                .containsExactly(blocks("cvm", JoinCode.CVM_FROZEN), informs("vx2", LeaveCode.HAS_LEFT));
+    }
+
     @Nested
     class OfTheNode {
+
+        @Test
+        void asksAboutTheGabPortsThatStayOpenUnderFencing() {
+            cvm.node("vx2").ports.put("b", Set.of(2));
+
+            assertOnlyAsks("vx2", LeaveCode.GAB_PORTS_STAY_OPEN, List.of("f", "h"));
+        }
+
+        @Test
+        void namesEachCauseOnceWhenBothOfItsProbesFail() {
+            cvm.silent.add("vx2");
+            cvm.openness = silent();
+            assertOnlyBlocks("vx2", CvmCode.NODE_IS_SILENT, "nothing was sent: no route");
+
+            cvm.openness =
+                    new Reading.NotRead<>("vxprint failed", new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY));
+            assertBlocks("vx2", OpenVolumeCode.UNREADABLE, "vxprint failed");
+        }
 
         @Test
         void blocksWhenItCannotBeSeen() {
@@ -355,6 +402,19 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx3").joiners = Set.of();
 
             assertOnlyBlocks("vx3", LeaveCode.RECONFIGURATION_BEGAN);
+        }
+
+        @Test
+        void blocksWhenTheSecondLookShowsAnotherStateOrOtherMembers() {
+            Cvm later = Cvm.ofFour();
+            later.node("vx3").state = MembershipState.ABORTING;
+            later.node("vx4").members = Set.of(0, 1, 3);
+            later.nodes.forEach((name, node) -> cvm.later.put(name, read(node.membership())));
+
+            assertThat(graver())
+                    .containsExactly(
+                            blocks("vx3", LeaveCode.RECONFIGURATION_BEGAN),
+                            blocks("vx4", LeaveCode.RECONFIGURATION_BEGAN));
         }
 
         @Test

@@ -2,11 +2,14 @@ package io.quiesce.stacks.vxvm.plan;
 
 import static io.quiesce.core.facts.Finding.blocks;
 import static io.quiesce.core.facts.Finding.needsConsent;
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.ill;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
+import io.quiesce.stacks.vxvm.cluster.MappedNode;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.volumes.Layout;
 import io.quiesce.stacks.vxvm.volumes.Plex;
 import java.util.List;
@@ -89,8 +92,10 @@ class RemainingFindingsTest {
     void aDeadMirrorOnASanNeedsConsent() {
         mirrors(on("san"), dead("other"));
 
-        assertThat(obstacles()).extracting(Finding::code).containsExactly(RemainingCode.MIRROR_NOT_CURRENT.id());
-        assertThat(obstacles()).allMatch(found -> found.severity() == FindingSeverity.NEEDS_CONSENT);
+        assertThat(obstacles())
+                .containsExactly(
+                        needsConsent("dg1/vol1", RemainingCode.MIRROR_NOT_CURRENT, "p-other", "DISABLED NODEVICE")
+                                .ofKind("plex p-other"));
     }
 
     @Test
@@ -123,5 +128,81 @@ class RemainingFindingsTest {
         cvm.groups.get("app_sg").on("vx3", "OFFLINE", "FAULTED");
 
         assertThat(obstacles()).containsExactly(needsConsent("app_sg", RemainingCode.GROUP_FAULTED, "vx3"));
+    }
+
+    @Test
+    void aMemberThatWasNotProbedBlocks() {
+        Map<String, Reading<Member>> looks = cvm.all();
+        looks.remove("vx3");
+
+        assertThat(RemainingFindings.obstacles(cvm.cluster(), List.of("vx2"), looks))
+                .extracting(Finding::code)
+                .containsExactly(CvmCode.MEMBER_IS_SILENT.id());
+    }
+
+    @Test
+    void aSilentNodeMayBeAMemberIfNoMemberAnswers() {
+        cvm.left("vx2").silent.addAll(Set.of("vx1", "vx3", "vx4"));
+
+        assertThat(obstacles())
+                .contains(blocks("vx3", CvmCode.POSSIBLE_MEMBER_IS_SILENT, "nothing was sent: no route"));
+    }
+
+    @Test
+    void aMemberUnderAnotherNameIsKnownByItsIdOrItsAddress() {
+        cvm.nodes.values().forEach(node -> node.ids.put("vx3.lab", new MappedNode("10.0.0.3", 2, 3, "Joined: Slave")));
+        assertThat(obstacles()).extracting(Finding::code).containsExactly(CvmCode.OTHER_NAME_IN_MAP.id());
+
+        cvm.silent.add("vx3");
+        assertThat(obstacles()).extracting(Finding::code).containsExactly(CvmCode.MEMBER_IS_SILENT.id());
+    }
+
+    @Test
+    void aNodeThatSaysItIsOutIsNoSurvivorWhoeverCountsIt() {
+        cvm.left("vx4").node("vx3").isOut("user initiated stop");
+
+        assertThat(obstacles()).contains(needsConsent("vx2", LeaveCode.ONE_SURVIVOR));
+    }
+
+    @Test
+    void aDisabledVxconfigdBlocksOnlyOnAMember() {
+        cvm.left("vx4").node("vx4").configdIsDisabled();
+        cvm.node("vx3").configdIsDisabled();
+
+        assertThat(obstacles())
+                .containsExactly(
+                        blocks("vx3", CvmCode.CONFIGD_DISABLED), needsConsent("vx4", RemainingCode.OTHER_NODE_IS_OUT));
+    }
+
+    @Test
+    void jeopardyNeedsConsent() {
+        cvm.node("vx3").jeopardy = true;
+
+        assertThat(obstacles())
+                .containsExactly(needsConsent("vx", CvmCode.JEOPARDY, "vx3").ofKind("jeopardy"));
+    }
+
+    @Test
+    void aCurrentMirrorThatGoesWithTheNodeNeedsConsent() {
+        mirrors(on("vx2"), on("vx3"));
+
+        assertThat(obstacles())
+                .containsExactly(needsConsent("dg1/vol1", RemainingCode.MIRROR_GOES, "p-vx2")
+                        .ofKind("plex p-vx2"));
+    }
+
+    @Test
+    void aVolumeInAnUnknownStateNeedsConsent() {
+        cvm.node("vx3").volumes = List.of(ill("dg1/vol2", "NOVEL"));
+
+        assertThat(obstacles()).containsExactly(needsConsent("dg1/vol2", CvmCode.UNKNOWN_VOLUME_STATE, "NOVEL"));
+    }
+
+    @Test
+    void anUnreadableSideProbeIsOnlyANote() {
+        cvm.node("vx3").unread = List.of("vxstat is cut off");
+
+        assertThat(planned()).contains(Finding.informs("vx3", CvmCode.PROBE_UNREAD, "vxstat is cut off"));
+        assertThat(obstacles()).isEmpty();
     }
 }

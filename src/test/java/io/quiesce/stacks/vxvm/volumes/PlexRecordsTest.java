@@ -44,6 +44,7 @@ class PlexRecordsTest {
         Plex plex = new Plex("dg/orders-01", "ENABLED", "ACTIVE", "RW", Set.of("dg/tank12"));
         assertThat(layout.plexes().get("dg/orders")).containsExactly(plex);
         assertThat(layout.holds(plex)).isTrue();
+        assertThat(layout.stalePlexes()).isEmpty();
         assertThat(layout.currentMirrors()).as("a single plex is no mirror").isEmpty();
     }
 
@@ -54,6 +55,7 @@ class PlexRecordsTest {
         "ENABLED STALE, WO",
         "ENABLED TEMPRM, WO",
         "ENABLED ACTIVE, WO",
+        "DETACHED ACTIVE, RW",
         "DISABLED RECOVER, RW",
         "ENABLED ACTIVE(SPARSE), RW"
     })

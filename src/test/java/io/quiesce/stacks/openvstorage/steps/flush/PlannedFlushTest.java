@@ -1,16 +1,20 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
 import static io.quiesce.run.step.FailureAssert.assertThatFailure;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.read;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.seen;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import io.quiesce.steps.drain.DrainRow;
@@ -20,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PlannedFlushTest {
@@ -33,8 +38,13 @@ class PlannedFlushTest {
     private static final Map<Target, String> SECOND_IS_SILENT = Map.of(new Target("ovs", "e2"), "no answer");
 
     private static ShutdownPlan plan(List<PoolToFlush> pools, Map<String, String> disks) {
+        return plan("", pools, disks);
+    }
+
+    private static ShutdownPlan plan(String server, List<PoolToFlush> pools, Map<String, String> disks) {
         return new ShutdownPlan(
-                "ovs", "", List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks, List.of());
+                "ovs", server, List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks,
+                List.of());
     }
 
     private static Volume volume(String id, VolumeState state) {
@@ -135,5 +145,28 @@ class PlannedFlushTest {
 
         assertThatFailure(failure).hasReason(SNAPSHOTS_LEFT).mentions("vp1/a", "e1");
         assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");
+    }
+
+    @Test
+    void aSilentNodeFailsTheFlushUnlessItWasLeftOut() {
+        assertThat(PlannedFlush.silence("step", sample(Map.of()), Set.of("e1"))).isPresent();
+        assertThat(PlannedFlush.silence("step", sample(Map.of()), Set.of("e2"))).isEmpty();
+    }
+
+    @Test
+    void aVolumeWithoutAnOwnerHoldsUpAWholeShutdownButNotOneServer() {
+        assertThat(sampled(PLAN)).containsExactly("a", "lost");
+        assertThat(sampled(plan("e1", PLAN.pools().subList(0, 1), Map.of()))).containsExactly("a");
+    }
+
+    @Test
+    void aPlanWithoutVPoolsAsksNobody() {
+        assertThat(sampled(plan(List.of(), Map.of()))).isEmpty();
+    }
+
+    private static Stream<String> sampled(ShutdownPlan plan) {
+        VolumeReport report = seen(volume("a", VolumeState.PENDING), volume("lost", VolumeState.NOT_LOCAL));
+        return PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report)).volumes().stream()
+                .map(Volume::id);
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.volume;
 import static io.quiesce.stacks.vxvm.steps.Leaving.membership;
 import static io.quiesce.stacks.vxvm.steps.Leaving.read;
 import static io.quiesce.stacks.vxvm.steps.Leaving.silent;
@@ -13,8 +14,11 @@ import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LeaveObstaclesTest {
 
@@ -73,5 +77,18 @@ class LeaveObstaclesTest {
         assertThat(open(mounted, true)).isEmpty();
         assertThat(open(mounted, true, ORACLE))
                 .containsExactly("oradg/oravol was opened again: pid 4242 (oracle) (process)");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JOINING", "ABORTING"})
+    void aNodeInTransitionIsNotAsked(MembershipState state) {
+        assertThat(obstacles(read(membership(state)))).hasSize(1);
+    }
+
+    @Test
+    void aRawVolumeThatIsOpenIsAnObstacleAndItsHolderIsNamed() {
+        Openness raw = new Openness(1, List.of(volume("oradg/oravol", true)), List.of(), Map.of());
+
+        assertThat(open(read(raw), false, ORACLE)).singleElement().asString().contains("pid 4242");
     }
 }

@@ -71,4 +71,19 @@ class MasterHandoverTest {
                         Optional.empty()))
                 .isEqualTo(new NoSuccessor());
     }
+
+    @Test
+    void noOtherConsentLetsAMasterLeave() {
+        List<Finding> other = List.of(Finding.needsConsent("vx3", LeaveCode.ONE_SURVIVOR));
+        SurveyedLeave approved = new SurveyedLeave(Leaving.plan(), other, false, LeaveRecord.EMPTY);
+
+        assertThat(MasterHandover.asApproved(approved, master, Optional.empty()))
+                .isEqualTo(new NoSuccessor());
+    }
+
+    @Test
+    void theHandoverIsNotOverWhileTheNewMasterReconfigures() {
+        assertThat(MasterHandover.of(TO_VX1, slave, Optional.of(member("vx1", MASTER, "vx1.lab", 1))))
+                .isInstanceOf(AwaitQuietCluster.class);
+    }
 }

@@ -80,4 +80,12 @@ class GabClosingTest {
 
         assertThat(next()).isEqualTo(stops ? new GabClosing.StopVcs() : new GabClosing.StopNotAllowed(value));
     }
+
+    @Test
+    void ignoresAGroupThatCannotRunOnTheNode() {
+        cvm.groups.get("app_sg").systems.remove("vx2.lab");
+        cvm.groups.get("app_sg").states.remove("vx2.lab");
+
+        assertThat(next()).isEqualTo(new GabClosing.StopVcs());
+    }
 }

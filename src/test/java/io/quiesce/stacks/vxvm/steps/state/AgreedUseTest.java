@@ -67,7 +67,8 @@ class AgreedUseTest {
         assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "unmountFileSystems")))
                         .isForced())
                 .isFalse();
-        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "leaveCluster")))
+        assertThat(AgreedUse.of(List.of(
+                                forced, atFailure("retry", "leaveCluster"), atFailure("skip", "unmountFileSystems")))
                         .isForced())
                 .isTrue();
     }
