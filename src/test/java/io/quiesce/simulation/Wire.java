@@ -207,7 +207,9 @@ final class Wire implements CommandRunner {
         if (!probe.matches() || !(jobs.containsKey(probe.group(1)) || results.containsKey(probe.group(1)))) {
             return Optional.empty();
         }
-        String state = jobs.containsKey(probe.group(1)) ? "running" : "ended";
+        String end =
+                results.get(probe.group(1)) instanceof CommandResult.Exited exited ? "ended " + exited.code() : "ended";
+        String state = jobs.containsKey(probe.group(1)) ? "running" : end;
         return Optional.of(ScriptedCluster.prints(line.startsWith("job=") ? state : ""));
     }
 

@@ -7,6 +7,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.steps.machines.HostCode;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -190,5 +191,29 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         again.answerAs("approver", "reject");
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aCopyOnTheLastOfManyHostsIsNotTakenForAMove() {
+        Set<String> copies = Copies.of(hosts, "ledger", "ce-4", "ce-c1");
+
+        start("ceph-reboot-host", Map.of("node", "ce-4")).approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.changes("halt")).contains("ledger");
+        assertThat(copies).containsExactly("ce-4", "ce-c1");
+    }
+
+    @Test
+    void theStartOfAHostLeavesAnApplicationWhereItHasMoved() {
+        Set<String> copies = Copies.of(hosts, "ledger", "ce-4");
+        hosts.fault("ce-4", Fault.REFUSES_REBOOT);
+        StoryRun run = start("ceph-reboot-host", Map.of("node", "ce-4")).approve();
+        run.failsAt("Task_RebootHosts").answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+        copies.add("ce-c1");
+
+        start("ceph-start-host", Map.of("node", "ce-4")).approve().endsAt("End_HostIsBack");
+
+        assertThat(copies).containsExactly("ce-c1");
     }
 }

@@ -143,6 +143,7 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
 
         StoryRun.Question killed = run.failsAt(PATCH, "db-1").because(PATCH_KILLED);
         assertThat(hosts.stops()).containsExactly("db-1");
+        assertThat(run.openChanges()).contains("db-1 failed-patch");
         assertThat(run.refusedChoices()).containsExactly("kill");
         hangs.set(false);
         killed.refuses("operator", "kill").answer("retry");

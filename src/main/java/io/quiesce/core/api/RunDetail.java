@@ -47,7 +47,7 @@ public record RunDetail(
 
     public record OpenChange(
             @Schema(description = "Empty if it concerns the whole cluster.") String node,
-            @Schema(description = "Such as application, patch, command or drawn.") String kind,
+            @Schema(description = "Such as application, patch, failed-patch, command or drawn.") String kind,
             @Schema(description = "Such as: ledger is stopped") String text,
             @Schema(description = "The run that has made it.") String run,
             Instant since,

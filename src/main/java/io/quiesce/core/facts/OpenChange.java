@@ -23,6 +23,9 @@ public record OpenChange(String node, String kind, String name, String phrase, S
     /** A patch command whose end nobody has seen. The name is the full id of the command. */
     public static final String PATCH = "patch";
 
+    /** A patch that has ended without success. It does not keep its node out of service. */
+    public static final String FAILED_PATCH = "failed-patch";
+
     /** Another command that was still running when its run ended. The name is the full id of the command. */
     public static final String COMMAND = "command";
 

@@ -22,9 +22,34 @@ import java.util.stream.Stream;
 @Sends(value = "rpm -qa", source = "rpm 4.18, rpm(8)", seen = "4.18")
 public final class Patch {
 
+    /** The exit code of a patch in which the script of an RPM package has failed, as in zypper(8). No later patch repeats that script. */
+    public static final int SCRIPT_FAILED = 107;
+
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int NOT_FOUND = 127;
+
+    // dnf may exit with 0 after a failed script, and zypper with 0, 102 or 103, so their output decides.
+    // apt needs none of this: it fails until dpkg has configured the package.
+    private static final String WATCHED_UPGRADE =
+            """
+            watched_upgrade() {
+              [ $manager != apt ] || { upgrade; return; }
+              { upgrade 2>&1; printf '\\nquiesce-exit %%s\\n' $?; } | (
+                code=1; failed=
+                while IFS= read -r line; do
+                  case $line in
+                    'quiesce-exit '*) code=${line#* }; break ;;
+                    *'scriptlet failed'*|*[Ee]'rror in '*' scriptlet'*|*'posttrans script failed'*) failed=$line ;;
+                  esac
+                  printf '%%s\\n' "$line"
+                done
+                [ -z "$failed" ] || { printf '%%s\\n' "$failed" >&2; code=%d; }
+                exit $code
+              )
+            }
+            """
+                    .formatted(SCRIPT_FAILED);
 
     // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
     private static final String APPLY =
@@ -35,7 +60,7 @@ public final class Patch {
               if [ -n "$touched" ]; then
                 echo "nothing more is installed, since the patch would change packages of the stack:" $touched >&2; exit 78
               fi
-              upgrade; code=$?
+              watched_upgrade; code=$?
               case $manager$code in zypper102) exit 0 ;; zypper103) ;; *) break ;; esac
             done
             exit $code # of the patch
@@ -72,7 +97,7 @@ public final class Patch {
     public static Command command(String line, List<String> packages, Duration timeout) {
         Duration poll = Collections.min(List.of(timeout, POLL));
         Command patch = line.equals(RebootSettings.AUTO)
-                ? Command.act("patch", functions(packages) + APPLY, poll)
+                ? Command.act("patch", functions(packages) + WATCHED_UPGRADE + APPLY, poll)
                 : Command.act("patch", line, poll).inHostLocale();
         return patch.describedAs("Patch the host");
     }

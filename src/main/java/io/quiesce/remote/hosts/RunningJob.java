@@ -7,6 +7,9 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Asks a node whether a change still runs there. Any run may ask, because the probe neither starts nor collects it. */
 @Sends(value = "ps axeww", source = "ps(1) of procps")
@@ -18,23 +21,36 @@ public final class RunningJob {
      */
     private static final String PROBE =
             """
-            if [ -s "%s$job/rc" ]; then echo ended; else
+            rc="%s$job/rc"; if [ -s "$rc" ]; then read code < "$rc"; echo "ended $code"; else
             { ps axeww -o stat=,command= || echo unknown; } | JOB=$job awk '
             $0 == "unknown" { failed = 1 }
             $1 !~ /^Z/ && index($0 " ", "QUIESCE" "_COMMAND=" ENVIRON["JOB"] " ") { found = 1 }
             END { if (found) print "running"; else if (failed) exit 1; else print "ended" }'; fi"""
                     .formatted(Command.JOB_FOLDER);
 
+    private static final Pattern ANSWER = Pattern.compile("(running)|ended(?: (\\d{1,3}))?");
+
     private RunningJob() {}
+
+    /** @param exitCode empty while the change runs, and if it was killed or has left no trace */
+    public record JobState(boolean runs, OptionalInt exitCode) {}
 
     /** @param id the full id of the change */
     public static Reading<Boolean> runs(Target target, String id, CommandRunner runner) {
+        return state(target, id, runner).map(JobState::runs);
+    }
+
+    public static Reading<JobState> state(Target target, String id, CommandRunner runner) {
         String line = "job=%s\n%s".formatted(CommandLine.quote(id), PROBE);
         return Reading.of(runner.run(target, Command.read("still-runs", line, Duration.ofSeconds(30))), exited -> {
-            String answer = exited.ok() ? exited.out().text().strip() : "";
-            return answer.equals("running") || answer.equals("ended")
-                    ? new Reading.Read<>(answer.equals("running"))
-                    : new Reading.NotRead<>(Reading.endingText(exited), exited);
+            Matcher answer = ANSWER.matcher(exited.out().text().strip());
+            if (!exited.ok() || !answer.matches()) {
+                return new Reading.NotRead<>(Reading.endingText(exited), exited);
+            }
+            String code = answer.group(2);
+            return new Reading.Read<>(new JobState(
+                    answer.group(1) != null,
+                    code == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(code))));
         });
     }
 }

@@ -68,36 +68,63 @@ public final class OpenChanges implements NeededRuns {
     }
 
     public void open(String runId, String cluster, OpenChange change) {
+        transcript.write(() -> insert(cluster, new Entry(change, runId, clock.instant())));
+    }
+
+    private void insert(String cluster, Entry entry) {
+        OpenChange change = entry.change();
         Remedy remedy = change.remedy();
         String remedyNode = remedy == null ? null : remedy.node();
-        transcript.write(() -> {
-            jdbc.sql("delete from open_change where root_id = ? and node = ? and kind = ? and name = ?")
-                    .params(runId, change.node(), change.kind(), key(change.name()))
-                    .update();
-            jdbc.sql(
-                            """
-                    insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
-                    values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
-                    .params(runId, cluster, change.node(), change.kind(), key(change.name()))
-                    .params(storable(change.phrase()), storable(change.detail()))
-                    .params(remedy == null ? "" : remedy.runbook(), remedyNode == null ? "" : remedyNode)
-                    .param(OffsetDateTime.now(clock))
-                    .update();
-        });
+        jdbc.sql("delete from open_change where root_id = ? and node = ? and kind = ? and name = ?")
+                .params(entry.runId(), change.node(), change.kind(), key(change.name()))
+                .update();
+        jdbc.sql(
+                        """
+                insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
+                .params(entry.runId(), cluster, change.node(), change.kind(), key(change.name()))
+                .params(storable(change.phrase()), storable(change.detail()))
+                .params(remedy == null ? "" : remedy.runbook(), remedyNode == null ? "" : remedyNode)
+                .param(entry.since().atOffset(ZoneOffset.UTC))
+                .update();
     }
 
     /** Closes the entry, of whichever run, because this step has seen it undone. Does nothing if it is not open. */
     public void close(StepContext context, String node, String kind, String name) {
+        transcript.write(() -> closeRows(context, node, kind, name));
+    }
+
+    /** Closes the entry like {@link #close}. Only if that succeeds, what it has left is opened, with its run and its time. */
+    public void replace(StepContext context, String kind, String name, OpenChange left) {
         String cluster = context.lease().cluster();
-        transcript.write(() -> jdbc.sql(CLOSE)
+        last(cluster, left.node(), kind, name)
+                .ifPresent(entry -> transcript.write(() -> {
+                    if (closeRows(context, left.node(), kind, name) > 0) {
+                        insert(cluster, new Entry(left, entry.runId(), entry.since()));
+                    }
+                }));
+    }
+
+    private int closeRows(StepContext context, String node, String kind, String name) {
+        return jdbc.sql(CLOSE)
                 .param("now", OffsetDateTime.now(clock))
-                .param("cluster", cluster)
+                .param("cluster", context.lease().cluster())
                 .param("node", node)
                 .param("kind", kind)
                 .param("name", key(name))
                 .param("run", context.runId())
                 .param("since", context.since().atOffset(ZoneOffset.UTC))
-                .update());
+                .update();
+    }
+
+    /** Returns the newest entry of this change, even if it is closed. */
+    public Optional<Entry> last(String cluster, String node, String kind, String name) {
+        String sql =
+                "select * from open_change where cluster = ? and node = ? and kind = ? and name = ? order by opened_at desc limit 1";
+        return jdbc.sql(sql)
+                .params(cluster, node, kind, key(name))
+                .query(OpenChanges::read)
+                .optional();
     }
 
     /** Closes each open change of the step's cluster that the step has seen undone. */
@@ -123,12 +150,21 @@ public final class OpenChanges implements NeededRuns {
      * Like {@link #of}, with their runs. A change that several runs have made is listed once. One whose node or application is not in the inventory is hidden but kept, because the inventory may be wrong only for a moment.
      */
     public List<Entry> entries(String cluster) {
+        return entries(cluster, true);
+    }
+
+    /** Returns the open changes that {@link #entries} hides. */
+    public List<OpenChange> hidden(String cluster) {
+        return entries(cluster, false).stream().map(Entry::change).toList();
+    }
+
+    private List<Entry> entries(String cluster, boolean inInventory) {
         String sql =
                 "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
         Set<List<String>> seen = new HashSet<>();
         Optional<Cluster> known = inventory.cluster(cluster);
         return jdbc.sql(sql).param(cluster).query(OpenChanges::read).list().stream()
-                .filter(entry -> known.map(now -> isIn(now, entry.change)).orElse(true))
+                .filter(entry -> known.map(now -> isIn(now, entry.change)).orElse(true) == inInventory)
                 .filter(entry -> seen.add(List.of(entry.change.node(), entry.change.kind(), entry.change.name())))
                 .toList();
     }

@@ -18,7 +18,7 @@ final class StackTemplates {
             RunbookFiles.inJar("forms/stack", FileKind.FORM).texts();
 
     private static final Pattern SCRIPT = Pattern.compile("scripts/STACK/([a-z-]+)");
-    private static final Pattern PLACEHOLDER = Pattern.compile(SCRIPT + "|STACK|TITLE");
+    private static final Pattern PLACEHOLDER = Pattern.compile(SCRIPT + "|STACK|TITLE|UNDONE_BY_BOOT");
     private static final Pattern ACTIVITY = Pattern.compile("<bpmn:(?:serviceTask|callActivity) id=\"(\\w+)\"");
 
     /** The label of the check {@code last}, by which other steps refer to it. */
@@ -56,6 +56,9 @@ final class StackTemplates {
                         switch (found.group()) {
                             case "STACK" -> stack.name();
                             case "TITLE" -> stack.title();
+                            // without a script that undoes stop, only a good status can show that the boot has
+                            case "UNDONE_BY_BOOT" ->
+                                stack.scripts().containsKey("start") ? "" : "its services are stopped";
                             default -> stack.scripts().getOrDefault(found.group(1), "");
                         }));
     }

@@ -70,7 +70,7 @@ public record ApplicationChange(
      */
     public record Progress(State state, FailureReason reason, String problem) {
 
-        private Progress(State state) {
+        Progress(State state) {
             this(state, NO_EFFECT, "");
         }
     }

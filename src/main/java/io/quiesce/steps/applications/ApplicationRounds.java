@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Halts or starts one application on several nodes together, one round at a time. */
@@ -47,6 +48,13 @@ final class ApplicationRounds {
             if (!due.isEmpty()) {
                 after.putAll(change.context().fanOut().over(due, change::send));
             }
+            return new Round(change, after, pause, waits);
+        }
+
+        /** Replaces the progress of each due node that has a veto. */
+        Round unless(Function<Target, Optional<Progress>> veto) {
+            Map<Target, Progress> after = new TreeMap<>(nodes);
+            where(State.DUE).forEach(target -> veto.apply(target).ifPresent(progress -> after.put(target, progress)));
             return new Round(change, after, pause, waits);
         }
 

@@ -85,7 +85,7 @@ public final class HaltAgain {
                     .filter(target -> !known.contains(target.node()) && !patched.contains(target.node()))
                     .toList();
             if (!unknown.isEmpty()) {
-                stopped.beforeHalt(context, application, unknown, unknown);
+                stopped.beforeHalt(context, application, unknown, round.where(State.DONE));
             }
             due.forEach(target -> context.note("%s is running on %s, and is stopped before that host goes down."
                     .formatted(application.name(), target.node())));

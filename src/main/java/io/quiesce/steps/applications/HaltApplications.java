@@ -103,7 +103,7 @@ public final class HaltApplications implements Step {
                 return refusal;
             }
             plans.requirePlanned(context, SharedSteps.HALT_APPLICATIONS);
-            stopped.beforeHalt(context, application, due, chosen);
+            stopped.beforeHalt(context, application, due, round.where(State.DONE));
         }
         return round.send().outcome(name(), SKIPPING);
     }

@@ -51,6 +51,7 @@ public final class StartApplications implements Step {
     private final ApplicationRounds rounds;
     private final SkippedHosts skipped;
     private final PresenceProbe presence;
+    private final SecondCopyGuard guard;
 
     StartApplications(
             PlanCheck plans,
@@ -59,7 +60,8 @@ public final class StartApplications implements Step {
             StoppedApplications stopped,
             ApplicationRounds rounds,
             SkippedHosts skipped,
-            PresenceProbe presence) {
+            PresenceProbe presence,
+            SecondCopyGuard guard) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
@@ -67,6 +69,7 @@ public final class StartApplications implements Step {
         this.rounds = rounds;
         this.skipped = skipped;
         this.presence = presence;
+        this.guard = guard;
     }
 
     @Override
@@ -113,7 +116,8 @@ public final class StartApplications implements Step {
         if (!probed.where(State.DUE).isEmpty()) {
             plans.requirePlanned(context, SharedSteps.START_APPLICATIONS);
         }
-        ApplicationRounds.Round round = probed.send();
+        ApplicationRounds.Round round = probed.unless(target -> guard.veto(context, application, target.node()))
+                .send();
         stopped.seenRunning(
                 context,
                 application.name(),

@@ -2,9 +2,10 @@ package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
-import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.changes.OpenChanges.Entry;
 import io.quiesce.run.step.StepContext;
@@ -12,12 +13,13 @@ import io.quiesce.steps.support.ApplicationCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * The open changes that are stopped applications. An application may have moved between two runs, and a second copy
- * could corrupt its data. So only the last run that stopped it says where it starts, unless it was seen on several
- * nodes at once. Thread-safe.
+ * The open changes that are stopped applications. An application may move while it is stopped, and a second copy could
+ * corrupt its data. So each entry says whether it was the only copy; see {@link SecondCopyGuard}. An entry without a
+ * detail leaves that open: a node did not answer at the halt, or an earlier release wrote it. Thread-safe.
  */
 @Component
 public final class StoppedApplications {
@@ -25,7 +27,8 @@ public final class StoppedApplications {
     /** The detail of an application that ran on another node too. */
     static final String ONE_OF_SEVERAL = "one of several";
 
-    private static final int MAX_ASKED = 3;
+    /** The detail of an application that ran on no other node. */
+    static final String ONLY_COPY = "only copy";
 
     private final OpenChanges changes;
 
@@ -33,34 +36,86 @@ public final class StoppedApplications {
         this.changes = changes;
     }
 
-    /**
-     * @param running the nodes that are about to get the halt
-     * @param asked the nodes whose answer the step has already
-     */
-    void beforeHalt(StepContext context, Application application, List<Target> running, List<Target> asked) {
-        String detail = running.size() > 1 || runsElsewhere(context, application, asked) ? ONE_OF_SEVERAL : "";
-        String name = application.name();
-        running.forEach(target -> changes.open(
-                context,
-                OpenChange.of(target.node(), OpenChange.APPLICATION, name, name + " is stopped")
-                        .withDetail(detail)));
+    static OpenChange entryOf(String application, String node) {
+        return OpenChange.of(node, OpenChange.APPLICATION, application, application + " is stopped");
     }
 
-    private static boolean runsElsewhere(StepContext context, Application application, List<Target> asked) {
-        List<Target> others = Target.listOf(
-                        context.cluster().name(), context.cluster().nodeNames())
-                .stream()
-                .filter(target -> !asked.contains(target) && application.mayRunOn(target.node()))
-                .limit(MAX_ASKED)
-                .toList();
-        Applications applications = new Applications(context.runner());
-        return !others.isEmpty()
-                && context.fanOut().over(others, target -> applications.runs(target, application)).values().stream()
-                        .anyMatch(answer -> answer.asOptional().orElse(false));
+    /**
+     * @param running the nodes that are about to get the halt
+     * @param idle the nodes on which the step has just seen that it does not run
+     */
+    void beforeHalt(StepContext context, Application application, List<Target> running, List<Target> idle) {
+        open(
+                context,
+                application,
+                running.stream()
+                        .map(target -> entryOf(application.name(), target.node()))
+                        .toList(),
+                idle);
+    }
+
+    /** For a stack that stops the application on one node, and starts it again by a runbook of its own. */
+    public void beforeHalt(StepContext context, Application application, String node, String runbook) {
+        open(
+                context,
+                application,
+                List.of(entryOf(application.name(), node).repairedBy(new Remedy(runbook, node))),
+                List.of());
+    }
+
+    private void open(StepContext context, Application application, List<OpenChange> halts, List<Target> idle) {
+        List<String> running = halts.stream().map(OpenChange::node).toList();
+        List<String> asked =
+                Stream.concat(running.stream(), idle.stream().map(Target::node)).toList();
+        boolean hasOthers = running.size() > 1
+                || stopped(context, application)
+                        .anyMatch(change -> change.detail().equals(ONE_OF_SEVERAL));
+        String detail = hasOthers
+                ? ONE_OF_SEVERAL
+                : detailOf(CopiesSeen.onAnyOf(context, application, node -> !asked.contains(node)));
+        halts.forEach(halt -> changes.open(context, halt.withDetail(detail)));
+        closeMoved(context, application, running);
+    }
+
+    private static String detailOf(CopiesSeen others) {
+        if (!others.running().isEmpty()) {
+            return ONE_OF_SEVERAL;
+        }
+        return others.unknown().isEmpty() ? ONLY_COPY : "";
+    }
+
+    /** Asks these nodes, and closes the entries of the applications that run again, or have moved. */
+    public void refresh(StepContext context, Collection<String> answering) {
+        for (Application application : context.cluster().applications()) {
+            List<OpenChange> open = stopped(context, application).toList();
+            List<String> running = CopiesSeen.on(
+                            context,
+                            application,
+                            node -> answering.contains(node)
+                                    && open.stream()
+                                            .anyMatch(change -> change.node().equals(node)
+                                                    || change.detail().equals(ONLY_COPY)))
+                    .running();
+            if (!running.isEmpty()) {
+                seenRunning(context, application.name(), running);
+                closeMoved(context, application, running);
+            }
+        }
+    }
+
+    /** Closes the entry of an only copy that was stopped on another node than those where it runs now. */
+    void closeMoved(StepContext context, Application application, List<String> running) {
+        stopped(context, application)
+                .filter(change -> change.detail().equals(ONLY_COPY) && !running.contains(change.node()))
+                .forEach(change -> {
+                    context.note("%s has moved to %s, so it is not started on %s again."
+                            .formatted(change.name(), Naming.all(running), change.node()));
+                    seenRunning(context, change.name(), List.of(change.node()));
+                });
     }
 
     /** Closes the application's changes on these nodes, and on the nodes from which it had moved to them. */
-    public void seenRunning(StepContext context, String application, Collection<String> nodes) {
+    void seenRunning(StepContext context, String application, Collection<String> nodes) {
         List<Entry> stopped = stopped(context.lease().cluster());
         List<OpenChange> seen = stopped.stream()
                 .map(Entry::change)
@@ -87,14 +142,20 @@ public final class StoppedApplications {
     public List<Finding> findings(String cluster, String step) {
         List<Entry> stopped = stopped(cluster);
         List<Finding> findings = new ArrayList<>();
-        findings.add(
-                stopped.isEmpty()
-                        ? Finding.informs(step, ApplicationCode.NONE_HALTED)
-                        : Finding.informs(step, ApplicationCode.STILL_HALTED, listing(toStart(stopped))));
+        if (!stopped.isEmpty()) {
+            findings.add(Finding.informs(step, ApplicationCode.STILL_HALTED, listing(toStart(stopped))));
+        } else if (changes.hidden(cluster).stream().noneMatch(change -> change.is(OpenChange.APPLICATION))) {
+            findings.add(Finding.informs(step, ApplicationCode.NONE_HALTED));
+        }
         if (!moved(stopped).isEmpty()) {
             findings.add(Finding.informs(step, ApplicationCode.HALTED_ELSEWHERE_LATER, listing(moved(stopped))));
         }
         return findings;
+    }
+
+    private Stream<OpenChange> stopped(StepContext context, Application application) {
+        return stopped(context.lease().cluster()).stream().map(Entry::change).filter(change -> change.name()
+                .equals(application.name()));
     }
 
     private List<Entry> stopped(String cluster) {

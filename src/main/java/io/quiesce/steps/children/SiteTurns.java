@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Lists the clusters of a site as the turns of a series, and prepares their plans for the site's approver. */
@@ -112,8 +113,10 @@ final class SiteTurns {
 
     /** Without a plan of its own, nothing else would name the cluster's open changes. */
     private Optional<Finding> stillInEffect(String cluster) {
-        List<String> texts =
-                changes.of(cluster).stream().map(OpenChange::text).sorted().toList();
+        List<String> texts = Stream.concat(changes.of(cluster).stream(), changes.hidden(cluster).stream())
+                .map(OpenChange::text)
+                .sorted()
+                .toList();
         return texts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Finding.informs(cluster, OpenChangeCode.STILL_IN_EFFECT, texts));

@@ -9,6 +9,13 @@ public enum OpenChangeCode implements FindingCode {
     STILL_IN_EFFECT("Still in effect from an earlier run: {changes}.", "changes"),
     PATCH_RUNS("A patch of Quiesce has not been seen to end on this node. Wait for its end: a reboot or a shutdown"
             + " could leave packages half installed."),
+    PATCH_FAILED(
+            "In the run {run}, {failure}. The node may not boot, so check its packages and its kernel first.",
+            "run",
+            "failure"),
+    NOT_IN_INVENTORY(
+            "Earlier runs have left changes whose node or application is no longer in the inventory: {changes}. No run puts them back.",
+            "changes"),
     COMMAND_RUNS(
             "An earlier run has left a change unfinished: {command}. The node is not rebooted or shut down until it has ended.",
             "command"),
@@ -35,6 +42,6 @@ public enum OpenChangeCode implements FindingCode {
 
     @Override
     public boolean isNoteOnBattery() {
-        return this == SHUTDOWN_SENT;
+        return this == SHUTDOWN_SENT || this == PATCH_FAILED;
     }
 }

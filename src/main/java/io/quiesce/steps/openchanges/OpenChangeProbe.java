@@ -1,18 +1,18 @@
 package io.quiesce.steps.openchanges;
 
-import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.remote.hosts.Applications;
 import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.remote.hosts.RunningJob.JobState;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.StoppedApplications;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,21 +29,25 @@ public final class OpenChangeProbe {
     private final OpenChanges changes;
     private final StoppedApplications applications;
     private final SentShutdowns shutdowns;
+    private final PatchResults results;
 
-    public OpenChangeProbe(OpenChanges changes, StoppedApplications applications, SentShutdowns shutdowns) {
+    OpenChangeProbe(
+            OpenChanges changes, StoppedApplications applications, SentShutdowns shutdowns, PatchResults results) {
         this.changes = changes;
         this.applications = applications;
         this.shutdowns = shutdowns;
+        this.results = results;
     }
 
     public void refresh(StepContext context, Collection<String> answering) {
         Cluster cluster = context.cluster();
         shutdowns.refresh(context, cluster.nodeNames());
-        closeUndone(
+        closeEnded(
                 context,
                 changes.on(cluster.name(), answering).stream()
-                        .filter(change -> change.isRunningCommand() || change.is(OpenChange.APPLICATION))
+                        .filter(OpenChange::isRunningCommand)
                         .toList());
+        applications.refresh(context, answering);
     }
 
     /**
@@ -58,17 +62,27 @@ public final class OpenChangeProbe {
         Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .ifPresent(affected::addAll);
-        return findings(cluster, changes.of(cluster), affected);
+        List<Finding> findings = findings(cluster, changes.entries(cluster), going, affected);
+        List<String> hidden =
+                changes.hidden(cluster).stream().map(OpenChange::text).sorted().toList();
+        if (!hidden.isEmpty()) {
+            findings.add(Finding.informs(cluster, OpenChangeCode.NOT_IN_INVENTORY, hidden));
+        }
+        return findings;
     }
 
-    static List<Finding> findings(String cluster, List<OpenChange> open, Collection<String> going) {
+    private static List<Finding> findings(
+            String cluster, List<OpenChanges.Entry> open, Collection<String> going, Collection<String> affected) {
         List<Finding> findings = new ArrayList<>();
         Map<String, List<String>> noted = new TreeMap<>();
-        for (OpenChange change : open) {
+        for (OpenChanges.Entry entry : open) {
+            OpenChange change = entry.change();
             if (change.is(OpenChange.SHUTDOWN)) {
                 findings.add(Finding.needsConsent(
                         change.node(), OpenChangeCode.SHUTDOWN_SENT, SentShutdowns.IGNORED_AFTER.toMinutes()));
-            } else if (!change.isRunningCommand() || !going.contains(change.node())) {
+            } else if (change.is(OpenChange.FAILED_PATCH) && going.contains(change.node())) {
+                findings.add(PatchResults.warning(entry));
+            } else if (!change.isRunningCommand() || !affected.contains(change.node())) {
                 noted.computeIfAbsent(change.node().isEmpty() ? cluster : change.node(), node -> new ArrayList<>())
                         .add(change.phrase());
             } else if (change.is(OpenChange.PATCH)) {
@@ -85,8 +99,10 @@ public final class OpenChangeProbe {
     /** Returns a blocking finding for each of these nodes whose patch is not seen to have ended. */
     public List<Finding> runningPatches(StepContext context, Collection<Target> going) {
         List<String> nodes = going.stream().map(Target::node).toList();
-        closeUndone(context, patches(context, nodes));
-        return findings(context.lease().cluster(), patches(context, nodes), nodes);
+        closeEnded(context, patches(context, nodes));
+        return patches(context, nodes).stream()
+                .map(patch -> Finding.blocks(patch.node(), OpenChangeCode.PATCH_RUNS))
+                .toList();
     }
 
     /** Whether a patch that this run has sent to the node is not seen to have ended. */
@@ -104,32 +120,35 @@ public final class OpenChangeProbe {
                 .toList();
     }
 
-    private void closeUndone(StepContext context, List<OpenChange> open) {
+    private void closeEnded(StepContext context, List<OpenChange> open) {
         if (open.isEmpty()) {
             return;
         }
         List<String> nodes = open.stream().map(OpenChange::node).distinct().toList();
-        Map<Target, List<OpenChange>> undone = context.fanOut()
-                .over(Target.listOf(context.lease().cluster(), nodes), target -> open.stream()
-                        .filter(change -> change.node().equals(target.node()) && isUndone(context, target, change))
-                        .toList());
-        undone.values().stream().flatMap(List::stream).forEach(change -> {
-            if (change.is(OpenChange.APPLICATION)) {
-                applications.seenRunning(context, change.name(), List.of(change.node()));
+        Map<OpenChange, JobState> ended = new HashMap<>();
+        context.fanOut()
+                .over(Target.listOf(context.lease().cluster(), nodes), target -> endedOn(context, target, open))
+                .values()
+                .forEach(ended::putAll);
+        ended.forEach((change, job) -> {
+            if (change.is(OpenChange.PATCH)) {
+                results.ended(context, change.node(), change.name(), job.exitCode());
             } else {
                 changes.close(context, change.node(), change.kind(), change.name());
             }
         });
     }
 
-    private static boolean isUndone(StepContext context, Target target, OpenChange change) {
-        if (change.isRunningCommand()) {
-            return RunningJob.runs(target, change.name(), context.runner()).equals(new Reading.Read<>(false));
+    private static Map<OpenChange, JobState> endedOn(StepContext context, Target target, List<OpenChange> open) {
+        Map<OpenChange, JobState> ended = new HashMap<>();
+        for (OpenChange change : open) {
+            if (change.node().equals(target.node())) {
+                RunningJob.state(target, change.name(), context.runner())
+                        .asOptional()
+                        .filter(job -> !job.runs())
+                        .ifPresent(job -> ended.put(change, job));
+            }
         }
-        return OpenChanges.applicationOf(context.cluster(), change)
-                .flatMap(application -> new Applications(context.runner())
-                        .runs(target, application)
-                        .asOptional())
-                .orElse(false);
+        return ended;
     }
 }

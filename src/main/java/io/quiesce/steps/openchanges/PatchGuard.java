@@ -11,6 +11,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.remote.hosts.RunningJob.JobState;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.HeldActs;
@@ -20,6 +21,7 @@ import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -39,10 +41,12 @@ final class PatchGuard implements MachineCheck {
 
     private final OpenChanges changes;
     private final HeldActs held;
+    private final PatchResults results;
 
-    PatchGuard(OpenChanges changes, HeldActs held) {
+    PatchGuard(OpenChanges changes, HeldActs held, PatchResults results) {
         this.changes = changes;
         this.held = held;
+        this.results = results;
     }
 
     @Override
@@ -78,9 +82,12 @@ final class PatchGuard implements MachineCheck {
                     return refusal.get();
                 }
             }
-            Optional<CommandResult> busy = takesDown(command) ? earlierCommand(target, open) : Optional.empty();
-            if (busy.isPresent()) {
-                return busy.get();
+            if (takesDown(command)) {
+                Optional<CommandResult> busy = earlierCommand(target, open);
+                if (busy.isPresent()) {
+                    return busy.get();
+                }
+                results.closeAccepted(context, target.node());
             }
             return id.endsWith("." + PATCH)
                     ? begin(target, command, id)
@@ -113,8 +120,8 @@ final class PatchGuard implements MachineCheck {
         }
 
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {
-            Reading<Boolean> runs = RunningJob.runs(target, patch, context.runner());
-            if (runs instanceof Reading.NotRead<Boolean> unknown) {
+            Reading<JobState> job = RunningJob.state(target, patch, context.runner());
+            if (job instanceof Reading.NotRead<JobState> unknown) {
                 // only its BMC can bring a silent node back, and a forced power-off has its own two people
                 return command.kind() == Command.Kind.POWER
                         ? Optional.empty()
@@ -123,12 +130,12 @@ final class PatchGuard implements MachineCheck {
                                         ? unknown.result()
                                         : new NotStarted(Reason.BUSY, "a patch may still run there, " + unknown.why()));
             }
-            if (runs.orElseThrow()) {
+            if (job.orElseThrow().runs()) {
                 return Optional.of(new NotStarted(
                         Reason.BUSY,
                         "a patch still runs there, and nothing is started beside it. Retry when it has ended"));
             }
-            close(target, patch);
+            results.ended(context, target.node(), patch, job.orElseThrow().exitCode());
             return Optional.empty();
         }
 
@@ -136,24 +143,23 @@ final class PatchGuard implements MachineCheck {
             changes.open(context, OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
             CommandResult result = follow(target, command, id);
             if (result instanceof NotStarted) {
-                close(target, id);
+                changes.close(context, target.node(), OpenChange.PATCH, id);
             }
             return result;
         }
 
         private CommandResult follow(Target target, Command command, String id) {
             CommandResult result = context.runner().run(target, command);
-            // without an exit code, the package manager may have outlived the shell that started it
-            if (result instanceof CommandResult.Exited
-                    || (HeldActs.hasEnded(result)
-                            && RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))) {
-                close(target, id);
+            if (result instanceof CommandResult.Exited exited) {
+                results.ended(context, target.node(), id, OptionalInt.of(exited.code()));
+            } else if (HeldActs.hasEnded(result)) {
+                // without an exit code, the package manager may have outlived the shell that started it
+                RunningJob.state(target, id, context.runner())
+                        .asOptional()
+                        .filter(job -> !job.runs())
+                        .ifPresent(job -> results.ended(context, target.node(), id, job.exitCode()));
             }
             return result;
-        }
-
-        private void close(Target target, String id) {
-            changes.close(context, target.node(), OpenChange.PATCH, id);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.steps.reboot;
 
 import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.PATCH_NOT_REPAIRED;
 import static io.quiesce.steps.support.StepFailureReason.STACK_PACKAGES_CHANGED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 
@@ -13,6 +14,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.hosts.BlockerProbe;
@@ -31,6 +33,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.StackPackages;
+import io.quiesce.steps.openchanges.PatchResults;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RebootOption;
@@ -73,6 +76,7 @@ final class PatchHosts implements Step {
     private final SeriesTurn turn;
     private final PatchKill kill;
     private final Waits waits;
+    private final PatchResults results;
 
     PatchHosts(
             PlanCheck plans,
@@ -84,7 +88,8 @@ final class PatchHosts implements Step {
             Decisions decisions,
             SeriesTurn turn,
             PatchKill kill,
-            Waits waits) {
+            Waits waits,
+            PatchResults results) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
@@ -95,6 +100,7 @@ final class PatchHosts implements Step {
         this.turn = turn;
         this.kill = kill;
         this.waits = waits;
+        this.results = results;
     }
 
     @Override
@@ -107,11 +113,28 @@ final class PatchHosts implements Step {
         if (killed.isPresent()) {
             return killed.get();
         }
-        if (!RebootOption.PATCH.isOn(context.lease().settings())) {
-            return Outcome.done();
-        }
         List<Target> chosen = nodes.of(context);
-        return patch(context, chosen).or(() -> comparePackages(context, chosen)).orElseGet(Outcome::done);
+        Optional<Outcome> unfinished = RebootOption.PATCH.isOn(context.lease().settings())
+                ? patch(context, chosen).or(() -> comparePackages(context, chosen))
+                : Optional.empty();
+        return unfinished.or(() -> askAboutFailures(context, chosen)).orElseGet(Outcome::done);
+    }
+
+    /** Returns empty once a person has accepted each failure that no patch has repaired. */
+    private Optional<Outcome> askAboutFailures(StepContext context, List<Target> chosen) {
+        Surprises surprises = new Surprises(decisions, context.runId());
+        for (Target target : chosen) {
+            results.closeAccepted(context, target.node());
+            for (OpenChange failure : results.failures(target)) {
+                String sentence = failure.phrase()
+                        + ", and no later patch has repaired that. Reinstall the package, and then skip";
+                if (!surprises.add(target, PATCH_NOT_REPAIRED, List.of(failure.phrase()), any -> sentence)) {
+                    results.close(context, failure);
+                }
+            }
+        }
+        return surprises.outcome(
+                name(), "The run goes on to the reboot of these nodes, with their packages as they are.");
     }
 
     /** Returns empty once all nodes are patched. */

@@ -15,8 +15,10 @@ import io.quiesce.run.lease.Leases;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.steps.openchanges.PatchResults;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.springframework.stereotype.Component;
 
 /** The only way in which Quiesce ends a patch: one person has chosen it, and another has confirmed it. Thread-safe. */
@@ -29,11 +31,13 @@ final class PatchKill implements DecisionRule {
     private final OpenChanges changes;
     private final Decisions decisions;
     private final Leases leases;
+    private final PatchResults results;
 
-    PatchKill(OpenChanges changes, Decisions decisions, Leases leases) {
+    PatchKill(OpenChanges changes, Decisions decisions, Leases leases, PatchResults results) {
         this.changes = changes;
         this.decisions = decisions;
         this.leases = leases;
+        this.results = results;
     }
 
     /**
@@ -49,7 +53,7 @@ final class PatchKill implements DecisionRule {
             }
             context.runner().stop(target, patch.name());
             if (hasEnded(context, target, patch)) {
-                changes.close(context, patch.node(), patch.kind(), patch.name());
+                results.ended(context, patch.node(), patch.name(), OptionalInt.empty());
                 problems.add(
                         target,
                         PATCH_KILLED,

@@ -19,7 +19,8 @@ public enum ApplicationCode implements FindingCode {
             "reason"),
     NONE_HALTED("No earlier run has left an application stopped."),
     STILL_HALTED(
-            "Earlier runs have stopped {applications}. Those on the nodes of this step are started.", "applications"),
+            "Earlier runs have stopped {applications}. Those on the nodes of this step are started, unless they have moved to another node.",
+            "applications"),
     HALTED_ELSEWHERE_LATER(
             "The step does not start {applications}, since a later run has stopped the same on another node. Start"
                     + " it by hand if it belongs on both.",

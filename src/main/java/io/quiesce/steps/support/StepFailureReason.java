@@ -60,6 +60,10 @@ public enum StepFailureReason implements FailureReason {
     STILL_NEEDS_REBOOT,
     /** After a patch, the packages of the stack are not those that the plan saw. */
     STACK_PACKAGES_CHANGED,
+    /** A patch has failed, and no later patch has repaired that. */
+    PATCH_NOT_REPAIRED,
+    /** An application was not started, because that might be its second copy. */
+    MAY_RUN_ELSEWHERE,
     /** A power failure is reported, so no node is taken out of service. */
     ON_BATTERY,
     /** A node did not go down in time. */

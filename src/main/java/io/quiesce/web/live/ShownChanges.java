@@ -58,7 +58,7 @@ final class ShownChanges {
     }
 
     private static Optional<Remedy> remedy(OpenChange change, @Nullable RunFacts maker, RunbookEnds ends) {
-        if (change.isRunningCommand() || change.is(OpenChange.SHUTDOWN)) {
+        if (change.isRunningCommand() || change.is(OpenChange.SHUTDOWN) || change.is(OpenChange.FAILED_PATCH)) {
             return Optional.empty();
         }
         return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)

@@ -184,14 +184,15 @@ public final class ScriptedCommandRunner implements CommandRunner {
         String id = quotedId.replace("'", "");
         boolean isStopped =
                 stopped().stream().anyMatch(stop -> stop.target().equals(target) && id.startsWith(stop.id()));
-        boolean runs = !isStopped
-                && asked().stream()
-                        .filter(one -> one.target().equals(target)
-                                && one.command().id().equals(id))
-                        .findFirst()
-                        .filter(one -> run(target, one.command()) instanceof TimedOut)
-                        .isPresent();
-        return new Exited(0, Output.of(runs ? "running\n" : "ended\n"), Output.EMPTY);
+        CommandResult result = asked().stream()
+                .filter(one -> !isStopped
+                        && one.target().equals(target)
+                        && one.command().id().equals(id))
+                .findFirst()
+                .map(one -> run(target, one.command()))
+                .orElse(null);
+        String end = result instanceof Exited exited ? "ended " + exited.code() : "ended";
+        return new Exited(0, Output.of((result instanceof TimedOut ? "running" : end) + "\n"), Output.EMPTY);
     }
 
     @Override

@@ -2,13 +2,16 @@ package io.quiesce.remote.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Target;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +121,29 @@ class PatchTest {
 
         assertThat(patch(host).code()).isEqualTo(code);
         assertThat(host.read("/log").lines()).hasSize(updates);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            rhel | dnf    | 0   | 107 | Error in POSTTRANS scriptlet in rpm package kernel-core
+            rhel | dnf    | 1   | 107 | >>> Non-critical error in %post scriptlet: shop-0:2-1.noarch
+            sles | zypper | 102 | 107 | warning: %post(shop-2-1.noarch) scriptlet failed, exit status 1
+            sles | zypper | 0   | 107 | shop-2-1.noarch.rpm %posttrans script failed (returned 1)
+            rhel | dnf    | 0   | 0   | Running scriptlet: libgpg-error-1.42-5.el9.x86_64
+            rhel | dnf    | 1   | 1   | Error: Transaction test error:
+            """)
+    void aFailedScriptOfAnRpmPackageHasItsOwnExitCode(String id, String program, int own, int code, String line) {
+        PretendedHost host = host(id).program(
+                        program,
+                        "case $* in '-y upgrade'|*update) printf %%s '%s' >&2; exit %d ;; esac".formatted(line, own));
+
+        Exited result = patch(host);
+
+        assertThat(result.code()).isEqualTo(code);
+        assertThat(result.out().text() + result.err().text()).contains(line);
     }
 
     @Test
@@ -230,5 +256,17 @@ class PatchTest {
 
         assertThat(boot.lacks()).isEmpty();
         assertThat(boot.failedUnits()).containsExactly("data.mount");
+    }
+
+    @Test
+    void theProbeOfAnEndedPatchReadsItsExitCode() {
+        PretendedHost host = host("debian").program("ps", "true").file("/.quiesce/failed.patch/rc", "100\n");
+        CommandRunner atHome = host.sendingThrough((target, probe) -> host.run(
+                target, Command.read(probe.id(), "cd %s; %s".formatted(directory, probe.line()), probe.deadline())));
+
+        assertThat(RunningJob.state(NODE, "failed.patch", atHome).orElseThrow())
+                .isEqualTo(new RunningJob.JobState(false, OptionalInt.of(100)));
+        assertThat(RunningJob.state(NODE, "killed.patch", atHome).orElseThrow())
+                .isEqualTo(new RunningJob.JobState(false, OptionalInt.empty()));
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -191,5 +192,24 @@ class ScriptStackTest {
         assertThat(ScriptStack.among(Shipped.SCRIPTS, Shipped.DIAGRAMS.values()))
                 .extracting(ScriptStack::name, ScriptStack::faults)
                 .containsExactly(tuple("pacemaker", List.of()), tuple("patroni", List.of()));
+    }
+
+    @Test
+    void statusClosesOnlyWhatNoScriptPutsBack() throws IOException {
+        stack("my-db", ALL);
+        assertThat(clearedBy("my-db-status")).isEmpty();
+        assertThat(clearedBy("my-db-restart")).contains("the node is drained").doesNotHaveDuplicates();
+
+        Files.delete(folder.resolve("scripts/my-db/start.sh"));
+        assertThat(clearedBy("my-db-status")).containsExactly("its services are stopped");
+        assertThat(clearedBy("my-db-restart")).containsOnlyOnce("its services are stopped");
+    }
+
+    private List<String> clearedBy(String runbook) throws IOException {
+        return Pattern.compile("name=\"clears\" value=\"([^\"]+)")
+                .matcher(runbooks().get(runbook).resources().get("processes/%s.bpmn".formatted(runbook)))
+                .results()
+                .flatMap(found -> Stream.of(found.group(1).split(", ")))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.steps.applications;
 
 import static io.quiesce.run.step.FailureAssert.assertThatFailure;
 import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.MAY_RUN_ELSEWHERE;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
@@ -77,7 +78,12 @@ class ApplicationStepsTest {
                         new StoppedApplications(tries.openChanges()),
                         rounds(later),
                         run.skippedHosts(),
-                        run.presenceProbe)
+                        run.presenceProbe,
+                        new SecondCopyGuard(
+                                tries.openChanges(),
+                                new StoppedApplications(tries.openChanges()),
+                                run.presenceProbe,
+                                tries.transcript()))
                 .run(context(attempt, later));
     }
 
@@ -240,5 +246,48 @@ class ApplicationStepsTest {
         assertThat(start("retry", NOW)).isEqualTo(DONE);
         assertThat(copiesOf("web start")).hasSize(1);
         assertThat(tries.openChanges().of(ApprovedRun.CLUSTER)).isEmpty();
+    }
+
+    @Test
+    void aPersonIsToldOnceIfTheRecordDoesNotSayWhetherItWasTheOnlyCopy() {
+        wasHalted("p1", "db");
+        hosts.when("p2", "db running").prints("").when("db start").hangs();
+
+        assertThatFailure(start("first", NOW))
+                .hasReason(MAY_RUN_ELSEWHERE)
+                .isOn("p1")
+                .mentions("p2");
+
+        assertThat(start("retry", NOW)).isEqualTo(DONE);
+        assertThat(copiesOf("db start")).isEmpty();
+        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER)).isEmpty();
+    }
+
+    @Test
+    void anApplicationThatMovesBetweenTwoHaltsOfOneRunIsStartedOnce() {
+        runsUntilHalted("p1", "db", StepTries.SUCCEEDED);
+        halt("first", NOW);
+        runsUntilHalted("p2", "db", StepTries.SUCCEEDED);
+        halt("second", NOW);
+
+        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER))
+                .extracting(OpenChange::node)
+                .containsExactly("p2");
+    }
+
+    @Test
+    void neitherAHostWithoutTheProgramNorACopyThatRanBeforeHoldsUpAStart() {
+        wasHalted("p1", "web");
+        hosts.when("p2", "web running").exits(127, "", "web: not found");
+        wasHalted("p1", "db");
+        wasHalted("p2", "db");
+        hosts.when("p2", "db running").prints("");
+        hosts.when(".* start").by((target, command) -> {
+            hosts.when("p1", command.line().replace("start", "running")).prints("");
+            return StepTries.SUCCEEDED;
+        });
+
+        assertThat(start("first", NOW)).isEqualTo(DONE);
+        assertThat(hosts.lines()).contains("web start", "db start");
     }
 }

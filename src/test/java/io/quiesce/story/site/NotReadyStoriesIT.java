@@ -150,6 +150,23 @@ class NotReadyStoriesIT extends BatteryStory {
         assertThat(warnings(site)).contains(OpenChangeCode.SHUTDOWN_SENT.id());
     }
 
+    @Test
+    void aFailedPatchIsOnlyANoteOnBatteryAndStaysOpen() {
+        hosts.apps.fault("db-1", Fault.PATCH_FAILS);
+        StoryRun patch = startOn("hosts", "hosts-reboot-host", Map.of("node", "db-1", "patch", true))
+                .approve();
+        patch.failsAt("Task_PatchHosts").answer("abandon");
+        patch.endsAt("End_RebootAbandoned");
+        ups.approveInAdvance("cluster=campus");
+
+        StoryRun site = report("campus");
+        untilUnlocked(site);
+
+        site.endsAt(OFF);
+        assertThat(warnings(site)).contains(OpenChangeCode.PATCH_FAILED.id());
+        assertThat(patch.openChanges()).contains("db-1 failed-patch");
+    }
+
     /** A plan that release 1.1.0 made lacks these warnings in the same way. */
     @ParameterizedTest
     @CsvSource({

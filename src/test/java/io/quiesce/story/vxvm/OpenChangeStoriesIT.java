@@ -8,6 +8,7 @@ import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.story.Copies;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.SeriesStory;
@@ -15,6 +16,7 @@ import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -231,5 +233,27 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
         run.endsAt("End_RebootAbandoned");
         start("vxvm-rejoin", NODE).approve().endsAt(BACK);
         assertRestored();
+    }
+
+    @Test
+    void aRejoinStartsNoSecondCopyOfAnApplicationThatHasMoved() {
+        Set<String> copies = Copies.of(hosts, "batch", "vb-2");
+        start("vxvm-clean-leave", NODE).approve().endsAt("End_NodeHasLeftCleanly");
+        copies.add("vb-1");
+
+        start("vxvm-rejoin", NODE).approve().endsAt(BACK);
+
+        assertThat(copies).containsExactly("vb-1");
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void anApplicationThatRanOnBothNodesIsStartedAgain() {
+        Set<String> copies = Copies.of(hosts, "batch", "vb-1", "vb-2");
+
+        start("vxvm-reboot-node", NODE).approve().endsAt(BACK);
+
+        assertThat(hosts.changes("halt")).contains("batch");
+        assertThat(copies).containsExactly("vb-1", "vb-2");
     }
 }

@@ -10,8 +10,10 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +33,10 @@ final class HaltOtherApplications implements Step {
 
     private final NodeRounds rounds;
     private final RunValues values;
+    private final StoppedApplications stopped;
 
-    HaltOtherApplications(NodeRounds rounds, RunValues values) {
+    HaltOtherApplications(NodeRounds rounds, RunValues values, StoppedApplications stopped) {
+        this.stopped = stopped;
 
         this.rounds = rounds;
         this.values = values;
@@ -47,10 +51,11 @@ final class HaltOtherApplications implements Step {
         values.setDrained(context.runId(), List.of(plan.target()), true);
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
-                Optional<Outcome> unfinished = round.change(
-                        Verb.HALT,
-                        application,
-                        () -> round.recordAndOpenChange(record -> record.withApplication(application.name())));
+                Optional<Outcome> unfinished = round.change(Verb.HALT, application, () -> {
+                    round.recordAndOpenChange(record -> record.withApplication(application.name()));
+                    stopped.beforeHalt(context, application, plan.node(), SurveyedRejoin.REJOIN);
+                    return Optional.empty();
+                });
                 if (unfinished.isPresent()) {
                     return unfinished.get();
                 }

@@ -13,6 +13,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.applications.SecondCopyGuard;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -35,10 +36,12 @@ final class BringGroupsBack implements Step {
 
     private final TakenFromNode takenFromNode;
     private final NodeRounds rounds;
+    private final SecondCopyGuard guard;
 
-    BringGroupsBack(TakenFromNode takenFromNode, NodeRounds rounds) {
+    BringGroupsBack(TakenFromNode takenFromNode, NodeRounds rounds, SecondCopyGuard guard) {
         this.takenFromNode = takenFromNode;
         this.rounds = rounds;
+        this.guard = guard;
     }
 
     @Override
@@ -63,7 +66,11 @@ final class BringGroupsBack implements Step {
                         NOT_IN_INVENTORY,
                         "%s was stopped on this node, which the inventory no longer names for it.".formatted(name));
             }
-            Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});
+            Optional<Outcome> unfinished = round.change(
+                    Verb.START,
+                    application.get(),
+                    () -> guard.veto(
+                            round.context(), application.get(), round.node().node()));
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }

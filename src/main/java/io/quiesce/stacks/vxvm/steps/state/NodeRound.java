@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -111,9 +112,10 @@ public record NodeRound(
     /**
      * Halts or starts an application on the node. Empty once that is done.
      *
-     * @param beforeSending runs only if the command is needed
+     * @param beforeSending runs only if the command is needed. If it returns a progress, the command is not sent
      */
-    public Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
+    public Optional<Outcome> change(
+            ApplicationChange.Verb verb, Application application, Supplier<Optional<Progress>> beforeSending) {
         ApplicationChange change = rounds.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
@@ -121,8 +123,7 @@ public record NodeRound(
             if (no.isPresent()) {
                 return no;
             }
-            beforeSending.run();
-            progress = change.send(node);
+            progress = beforeSending.get().orElseGet(() -> change.send(node));
         }
         return switch (progress.state()) {
             case DONE -> Optional.empty();
@@ -143,7 +144,7 @@ public record NodeRound(
     public Optional<Outcome> haltAgain(LeaveRecord record) {
         return context.cluster().applications().stream()
                 .filter(application -> record.applications().contains(application.name()))
-                .flatMap(application -> change(ApplicationChange.Verb.HALT, application, () -> {}).stream())
+                .flatMap(application -> change(ApplicationChange.Verb.HALT, application, Optional::empty).stream())
                 .findFirst();
     }
 

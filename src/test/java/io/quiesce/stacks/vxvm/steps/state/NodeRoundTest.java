@@ -50,7 +50,7 @@ class NodeRoundTest {
     private Optional<Outcome> halt(Set<String> on, int minutesLater) {
         Application reports = new Application(
                 "reports", "running", "halt", "start", Optional.of(on), Optional.of(Duration.ofHours(1)));
-        return round("first", minutesLater).change(Verb.HALT, reports, () -> {});
+        return round("first", minutesLater).change(Verb.HALT, reports, Optional::empty);
     }
 
     @Test

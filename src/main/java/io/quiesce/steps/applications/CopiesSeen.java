@@ -1,0 +1,70 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Application;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.step.StepContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Where an application runs, as some of its nodes have just answered.
+ *
+ * @param unknown the nodes that gave no answer, each with the reason
+ */
+record CopiesSeen(List<String> running, Map<Target, String> unknown) {
+
+    /** The shell's exit code for a missing program. A node on which the application is not installed has no copy. */
+    private static final int NOT_FOUND = 127;
+
+    private static final int ASKED_FIRST = 3;
+
+    static CopiesSeen on(StepContext context, Application application, Predicate<String> nodes) {
+        List<String> asked = candidates(context, application, nodes);
+        List<String> running = new ArrayList<>();
+        Map<Target, String> unknown = new TreeMap<>();
+        if (!asked.isEmpty()) {
+            Applications applications = new Applications(context.runner());
+            context.fanOut()
+                    .over(
+                            Target.listOf(context.cluster().name(), asked),
+                            target -> applications.runs(target, application))
+                    .forEach((target, answer) -> {
+                        if (answer.asOptional().orElse(false)) {
+                            running.add(target.node());
+                        } else if (answer instanceof Reading.NotRead<Boolean> unread
+                                && !(unread.result() instanceof Exited exited && exited.code() == NOT_FOUND)) {
+                            unknown.put(target, Reading.endingText(unread.result()));
+                        }
+                    });
+        }
+        return new CopiesSeen(running, unknown);
+    }
+
+    /** Like {@link #on}, if one copy is enough. An application that runs everywhere then costs only a few commands. */
+    static CopiesSeen onAnyOf(StepContext context, Application application, Predicate<String> nodes) {
+        List<String> few = candidates(context, application, nodes).stream()
+                .limit(ASKED_FIRST)
+                .toList();
+        CopiesSeen first = on(context, application, few::contains);
+        if (!first.running.isEmpty()) {
+            return first;
+        }
+        CopiesSeen rest = on(context, application, nodes.and(node -> !few.contains(node)));
+        Map<Target, String> unknown = new TreeMap<>(first.unknown);
+        unknown.putAll(rest.unknown);
+        return new CopiesSeen(rest.running, unknown);
+    }
+
+    private static List<String> candidates(StepContext context, Application application, Predicate<String> nodes) {
+        return context.cluster().nodeNames().stream()
+                .filter(application::mayRunOn)
+                .filter(nodes)
+                .toList();
+    }
+}

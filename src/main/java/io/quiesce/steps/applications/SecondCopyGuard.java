@@ -1,0 +1,115 @@
+package io.quiesce.steps.applications;
+
+import static io.quiesce.steps.applications.StoppedApplications.ONE_OF_SEVERAL;
+import static io.quiesce.steps.applications.StoppedApplications.ONLY_COPY;
+import static io.quiesce.steps.support.StepFailureReason.MAY_RUN_ELSEWHERE;
+
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.Application;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.changes.OpenChanges.Entry;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.applications.ApplicationChange.Progress;
+import io.quiesce.steps.applications.ApplicationChange.State;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.PresenceProbe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Asks the other nodes just before an application is started, unless it is known to run on several at once. Thread-safe. */
+@Component
+public final class SecondCopyGuard {
+
+    private static final int MAX_NAMED = 5;
+
+    private final OpenChanges changes;
+    private final StoppedApplications stopped;
+    private final PresenceProbe presence;
+    private final Transcript transcript;
+
+    SecondCopyGuard(OpenChanges changes, StoppedApplications stopped, PresenceProbe presence, Transcript transcript) {
+        this.changes = changes;
+        this.stopped = stopped;
+        this.presence = presence;
+        this.transcript = transcript;
+    }
+
+    /** Returns empty if the start may be sent; otherwise the progress of that node, which is done if the application has moved. */
+    public Optional<Progress> veto(StepContext context, Application application, String node) {
+        Optional<Entry> halt = lastHalt(context, application, node);
+        if (halt.filter(entry -> hadOthers(context, application, entry)).isPresent()) {
+            return Optional.empty();
+        }
+        CopiesSeen others = CopiesSeen.on(context, application, other -> !other.equals(node));
+        if (!others.running().isEmpty()) {
+            OpenChange change =
+                    halt.map(Entry::change).orElseGet(() -> StoppedApplications.entryOf(application.name(), node));
+            return Optional.of(runsElsewhere(context, application, change, others.running()));
+        }
+        List<String> doubtful = others.unknown().isEmpty() ? List.of() : mayBeOn(context, halt, others.unknown());
+        return doubtful.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Progress(
+                        State.UNANSWERED,
+                        MAY_RUN_ELSEWHERE,
+                        "%s was not started, since it may have moved to %s. Retry once that is known. If you are sure that it runs nowhere, start it by hand, and retry"
+                                .formatted(application.name(), Naming.firstFew(doubtful, MAX_NAMED))));
+    }
+
+    private Optional<Entry> lastHalt(StepContext context, Application application, String node) {
+        return changes.last(context.lease().cluster(), node, OpenChange.APPLICATION, application.name());
+    }
+
+    /** Where the entry does not say it, a halt on another node by the same run does. */
+    private boolean hadOthers(StepContext context, Application application, Entry halt) {
+        if (!halt.change().detail().isEmpty()) {
+            return halt.change().detail().equals(ONE_OF_SEVERAL);
+        }
+        return context.cluster().nodeNames().stream()
+                .filter(other -> !other.equals(halt.change().node()))
+                .flatMap(other -> lastHalt(context, application, other).stream())
+                .anyMatch(other -> other.runId().equals(halt.runId())
+                        && other.change().detail().isEmpty());
+    }
+
+    /** If nobody knows whether it was the only copy, a person is told once, and from then on it counts as one. */
+    private Progress runsElsewhere(
+            StepContext context, Application application, OpenChange halt, List<String> running) {
+        if (halt.detail().equals(ONLY_COPY)) {
+            stopped.closeMoved(context, application, running);
+            return new Progress(State.DONE);
+        }
+        changes.open(context, halt.withDetail(ONLY_COPY));
+        return new Progress(
+                State.FAILED,
+                MAY_RUN_ELSEWHERE,
+                "%s was not started, since it runs on %s and may have moved there. If it belongs here too, start it by hand. Then retry"
+                        .formatted(application.name(), Naming.firstFew(running, MAX_NAMED)));
+    }
+
+    /** Silence proves nothing, unless the node went off with the halt, or the operator has declared it absent. */
+    private List<String> mayBeOn(StepContext context, Optional<Entry> halt, Map<Target, String> unknown) {
+        Set<String> shutDown = halt.map(
+                        entry -> transcript.powerOffRequests(entry.runId()).keySet())
+                .orElse(Set.of());
+        LeaveOut leftOut = LeaveOut.of(context.lease());
+        List<String> doubtful = new ArrayList<>();
+        presence.ask(unknown.keySet(), context.runner()).forEach((target, seen) -> {
+            boolean isOff = seen.isProvedOff()
+                    || (shutDown.contains(target.node()) && !seen.answers())
+                    || (leftOut.has(target.node()) && seen.presence() != NodePresence.UP);
+            if (!isOff) {
+                doubtful.add("%s (%s)".formatted(target.node(), unknown.get(target)));
+            }
+        });
+        return doubtful;
+    }
+}
