@@ -49,9 +49,13 @@ enum Lane {
     static List<Lane> of(HttpServletRequest request) {
         String path = request.getServletPath() + (request.getPathInfo() == null ? "" : request.getPathInfo());
         boolean isRead = List.of("GET", "HEAD").contains(request.getMethod());
-        boolean isLarge = request.getContentLengthLong() > SMALL_BODY_BYTES
-                || request.getHeader("Transfer-Encoding") != null
-                || (request.getContentLengthLong() < 0 && request.getContentType() != null);
+        // in HTTP/1, a request without either header has no body (RFC 9112, section 6.3)
+        boolean isLengthUnknown = request.getHeader("Transfer-Encoding") != null
+                || (!request.getProtocol().startsWith("HTTP/1")
+                        && !isRead
+                        && request.getContentLengthLong() < 0
+                        && request.getContentType() != null);
+        boolean isLarge = request.getContentLengthLong() > SMALL_BODY_BYTES || isLengthUnknown;
         if (!isRead && URGENT.matcher(path).matches()) {
             return isLarge ? List.of(LARGE_URGENT_BODY) : List.of();
         }

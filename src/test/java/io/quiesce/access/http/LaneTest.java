@@ -37,6 +37,26 @@ class LaneTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "GET, HTTP/1.1, , false",
+        "POST, HTTP/1.1, , false",
+        "GET, HTTP/2.0, , false",
+        "POST, HTTP/2.0, , true",
+        "POST, HTTP/1.1, chunked, true"
+    })
+    void aRequestWithoutALengthIsLargeOnlyIfItMayHaveABody(
+            String method, String protocol, String encoding, boolean isLarge) {
+        MockHttpServletRequest request = new MockHttpServletRequest(method, "/");
+        request.setProtocol(protocol);
+        request.setContentType("application/json");
+        if (encoding != null) {
+            request.addHeader("Transfer-Encoding", encoding);
+        }
+
+        assertThat(Lane.of(request).contains(Lane.LARGE_BODY)).isEqualTo(isLarge);
+    }
+
+    @ParameterizedTest
     @EnumSource
     void oneCallerGetsItsShareAndAllTogetherGetThePlaces(Lane lane) {
         LanePlaces places = new LanePlaces(lane);
