@@ -4,7 +4,9 @@ import io.quiesce.automation.notifications.channels.HomeAddress;
 import io.quiesce.automation.notifications.channels.JsonServer;
 import io.quiesce.automation.notifications.channels.NotDelivered;
 import io.quiesce.automation.notifications.channels.NoticeFaults;
+import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -51,6 +53,7 @@ final class SilenceKeeper implements AutoCloseable {
     private final Transcript transcript;
     private final HomeAddress home;
     private final Clock clock;
+    private final ClusterStatus status;
 
     SilenceKeeper(
             SilenceSettings settings,
@@ -60,7 +63,8 @@ final class SilenceKeeper implements AutoCloseable {
             Inventory inventory,
             Transcript transcript,
             HomeAddress home,
-            Clock clock) {
+            Clock clock,
+            ClusterStatus status) {
         this.settings = settings;
         this.rows = rows;
         this.leases = leases;
@@ -70,6 +74,7 @@ final class SilenceKeeper implements AutoCloseable {
         this.home = home;
         this.clock = clock;
         this.alertmanager = connect(settings);
+        this.status = status;
     }
 
     private static Optional<Alertmanager> connect(SilenceSettings settings) {
@@ -140,6 +145,21 @@ final class SilenceKeeper implements AutoCloseable {
                                     .formatted(failed.reason()));
                 }
             }
+        }
+        all.stream().filter(Silence::isLong).map(Silence::cluster).distinct().forEach(this::keepStateFresh);
+    }
+
+    /** A node may boot by itself when the power returns. Its silence ends only once a probe has seen it up. */
+    private void keepStateFresh(String cluster) {
+        Instant oldest = clock.instant().minus(settings.lasts());
+        boolean isFresh = status.latest(cluster)
+                .filter(state -> state.checkedAt().isAfter(oldest))
+                .isPresent();
+        if (!isFresh
+                && inventory.cluster(cluster).isPresent()
+                && leases.of(cluster).isEmpty()
+                && !status.isBeingChecked(cluster)) {
+            status.request(cluster, Starter.QUIESCE);
         }
     }
 

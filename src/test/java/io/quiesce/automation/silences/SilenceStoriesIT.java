@@ -1,0 +1,62 @@
+package io.quiesce.automation.silences;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.story.ScriptedHosts;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+
+class SilenceStoriesIT extends StatusStory<ScriptedHosts> {
+
+    private static final Duration LASTS = Duration.ofMinutes(5);
+    private static final Duration DAY = Duration.ofDays(1);
+
+    @Autowired
+    private SilenceRows rows;
+
+    @LocalServerPort
+    private int port;
+
+    SilenceStoriesIT() {
+        super(ScriptedHosts::new);
+    }
+
+    @Test
+    void theSilenceOfAHostThatBootsByItselfEnds(ApplicationContext beans) throws Exception {
+        StoryRun shutdown = start("hosts-shutdown").approve();
+        shutdown.endsAt("End_HostsAreOff");
+        settle();
+        // a silence without an id ends without a request to Alertmanager
+        hosts.nodes().forEach(node -> rows.want("hosts", node, shutdown.id(), hosts.timeOn(node)));
+        rows.all().forEach(row -> rows.keep(row, shutdown.id(), "", row.endsAt().plus(DAY), true));
+        try (var withSilences = new AnnotationConfigApplicationContext()) {
+            withSilences.getBeanFactory().setParentBeanFactory(beans.getAutowireCapableBeanFactory());
+            withSilences.registerBean(
+                    "settings",
+                    SilenceSettings.class,
+                    () -> new SilenceSettings("http://127.0.0.1:" + port, LASTS, DAY),
+                    bean -> bean.setPrimary(true));
+            withSilences.register(SilenceKeeper.class);
+            withSilences.refresh();
+            SilenceKeeper keeper = withSilences.getBean(SilenceKeeper.class);
+            keeper.beginPass().get();
+            assertThat(status.beingChecked()).isEmpty();
+
+            hosts.switchOnByHand("db-1");
+            time.pass(LASTS.plusSeconds(1));
+            keeper.beginPass().get();
+            settle();
+            keeper.beginPass().get();
+
+            assertThat(rows.all()).extracting(Silence::node).containsExactly("db-2");
+        } finally {
+            rows.all().forEach(rows::remove);
+        }
+    }
+}
