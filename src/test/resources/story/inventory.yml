@@ -112,7 +112,7 @@ quiesce:
         - { name: batch, running: batch status, halt: batch stop, start: batch start }
     - name: web
       stack: hosts
-      reboot: { before: depool, after: repool, needed: needs-reboot }
+      reboot: { before: depool, after: repool, needed: needs-reboot, health: check-host }
       nodes:
         - { name: web-1, address: 127.0.0.1, port: 10116 }
         - { name: web-2, address: 127.0.0.1, port: 10117 }

@@ -3,9 +3,12 @@ package io.quiesce.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Output;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,79 @@ class HookStoriesIT extends SeriesStory<ScriptedCluster> {
 
         assertThat(hosts.changes()).endsWith("start shop", "repool web-1");
         assertThat(run.openChanges()).isEmpty();
+    }
+
+    private void abandonReboot() {
+        hosts.fault("web-1", Fault.REFUSES_REBOOT);
+        StoryRun run = start("hosts-reboot-host", WEB_1).approve();
+        run.failsAt("Task_RebootHosts").answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+    }
+
+    @Test
+    void theRestartKeepsASickHostOutOfItsLoadBalancer() {
+        abandonReboot();
+        hosts.fault("web-1", Fault.UNHEALTHY);
+        hosts.fault("web-2", Fault.UNHEALTHY);
+
+        StoryRun run = start("hosts-restart").approve();
+
+        StoryRun.Question question = run.failsAt("Task_ActByCommand").because(StepFailureReason.CHECK_BEFORE_FAILED);
+        assertThat(hosts.depooled()).containsExactly("web-1");
+        hosts.fix("web-1", Fault.UNHEALTHY);
+        question.answer("retry");
+        run.endsAt("End_HostsAreBack");
+        assertThat(hosts.depooled()).isEmpty();
+    }
+
+    @Test
+    void aHostThatRecoversSlowlyLeavesItsHookTheWholeTimeout() {
+        abandonReboot();
+        hosts.fault("web-1", Fault.UNHEALTHY);
+        hosts.loseCommands("web-1", "repool");
+        StoryRun run = start("hosts-restart").approve();
+        run.until("the start", () -> hosts.runs("shop"));
+
+        time.pass(Duration.ofMinutes(8));
+        hosts.fix("web-1", Fault.UNHEALTHY);
+        time.pass(Duration.ofMinutes(1));
+        time.pass(Duration.ofMinutes(5));
+        hosts.fixConnection("web-1");
+
+        run.endsAt("End_HostsAreBack");
+        assertThat(hosts.depooled()).isEmpty();
+    }
+
+    @Test
+    void aHookWhoseOwnCheckGetsNoAnswerTimesOut() throws IOException {
+        hosts.loseCommands("web-1", "pool-is-ready");
+        String edited = new EditedRunbook("hosts-restart")
+                .call(
+                        "Start_Approved",
+                        "Repool",
+                        "run-command",
+                        "nodes",
+                        "all",
+                        "command",
+                        "inventory:after",
+                        "before",
+                        "pool-is-ready",
+                        "askOn",
+                        "web-1")
+                .deploy(engine());
+
+        start(edited).approve().failsAt("Task_ActByCommand").because(StepFailureReason.CHECK_BEFORE_FAILED);
+    }
+
+    @Test
+    void aWarningThatTheRebootHadAcceptedDoesNotStopItsRepair() {
+        hosts.on(
+                "check-host", (node, line) -> new CommandResult.Exited(1, Output.of("A fan is slow.\n"), Output.EMPTY));
+        abandonReboot();
+
+        start("hosts-restart").approve().endsAt("End_HostsAreBack");
+
+        assertThat(hosts.depooled()).isEmpty();
     }
 
     @Test

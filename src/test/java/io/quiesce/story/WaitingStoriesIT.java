@@ -15,6 +15,8 @@ import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.Group;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
@@ -190,8 +192,31 @@ class WaitingStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
-    void aNewOpenChangeAsksAPerson() {
-        StoryRun run = approved(SHUTDOWN);
+    void aRestartFollowsTheShutdownThatCameAfterItsApproval() {
+        StoryRun run = approved("hosts-restart");
+        start(SHUTDOWN).approve().endsAt(OFF);
+
+        time.pass(WAIT);
+
+        run.endsAt("End_HostsAreBack");
+        assertThat(hosts.changes()).endsWith("start ledger");
+    }
+
+    @Test
+    void aRestartAsksAboutAnOpenChangeThatItLeaves() {
+        StoryRun run =
+                start("hosts-restart", Run.with(in(WAIT), "leaveOut", "db-1")).approve();
+        start(SHUTDOWN).approve().endsAt(OFF);
+
+        time.pass(WAIT);
+
+        assertThat(changesAtApproval(run)).contains("new open change");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SHUTDOWN, "hosts-rolling-reboot"})
+    void aNewOpenChangeAsksAPerson(String runbook) {
+        StoryRun run = approved(runbook);
         hosts.fault("db-1", Fault.REFUSES_REBOOT);
         StoryRun other = start("hosts-reboot-host", Map.of("node", "db-1")).approve();
         other.failsAt("Task_RebootHosts").answer("abandon");

@@ -18,6 +18,11 @@ public interface Surveyed extends StackPlan {
         return true;
     }
 
+    /** Whether this plan differs from an earlier one only in putting back what Quiesce has changed since. */
+    default boolean onlyRestoresMoreThan(Surveyed earlier) {
+        return false;
+    }
+
     /** A survey that wraps the plan of its stack. */
     interface WithPlan extends Surveyed {
 

@@ -21,6 +21,7 @@ public final class ChangeProperties {
     private static final String CLEARS = "clears";
     private static final String REPAIRED_BY = "repairedBy";
     private static final String ONLY_WHERE_OPEN = "onlyWhereOpen";
+    private static final String ONLY_WHERE_LEFT = "onlyWhereLeft";
     private static final String LAST_BY_CHECK = "lastByCheck";
     private static final String MARK = "property:";
 
@@ -41,7 +42,7 @@ public final class ChangeProperties {
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
                 .flatMap(properties -> properties.getCamundaProperties().stream())
                 .forEach(property -> drawn.putIfAbsent(property.getCamundaName(), property.getCamundaValue()));
-        for (String name : List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, LAST_BY_CHECK)) {
+        for (String name : List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, ONLY_WHERE_LEFT, LAST_BY_CHECK)) {
             inputs.compute(MARK + name, (same, variable) -> drawn.get(name));
         }
     }
@@ -52,6 +53,16 @@ public final class ChangeProperties {
 
     public static List<String> clears(StepContext context) {
         return phrases(context, CLEARS);
+    }
+
+    /** @param properties those of a task in a diagram */
+    public static List<String> clears(Map<String, String> properties) {
+        return phrases(properties.getOrDefault(CLEARS, ""));
+    }
+
+    /** Returns the open changes of which a node must have had one for a wait to ask it; empty if it asks all. */
+    public static List<String> onlyWhereLeft(StepContext context) {
+        return phrases(context, ONLY_WHERE_LEFT);
     }
 
     /** Returns the id of the runbook that puts back what the task leaves. */
@@ -76,7 +87,11 @@ public final class ChangeProperties {
     }
 
     private static List<String> phrases(StepContext context, String property) {
-        return Arrays.stream(context.inputs().getOrDefault(MARK + property, "").split(","))
+        return phrases(context.inputs().getOrDefault(MARK + property, ""));
+    }
+
+    private static List<String> phrases(String text) {
+        return Arrays.stream(text.split(","))
                 .map(String::strip)
                 .filter(phrase -> !phrase.isEmpty())
                 .toList();

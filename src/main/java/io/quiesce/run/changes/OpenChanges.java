@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -180,6 +181,14 @@ public final class OpenChanges implements NeededRuns {
         return cluster.applications().stream()
                 .filter(application -> application.name().equals(change.name()) && application.mayRunOn(change.node()))
                 .findFirst();
+    }
+
+    /** Returns the changes that are open, or have been at any moment since this time. */
+    public List<OpenChange> openSince(String cluster, Instant time) {
+        return jdbc.sql("select * from open_change where cluster = ? and (closed_at is null or closed_at >= ?)")
+                .params(cluster, time.truncatedTo(ChronoUnit.MILLIS).atOffset(ZoneOffset.UTC))
+                .query((row, index) -> read(row, index).change())
+                .list();
     }
 
     /** A run with an open change is never removed. */

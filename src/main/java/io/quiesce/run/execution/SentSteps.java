@@ -62,6 +62,13 @@ public final class SentSteps {
                 .toList();
     }
 
+    /** Returns the ids of the calls that led to a user task. */
+    public List<String> callsToTask(String taskId) {
+        return history.getObject().createHistoricTaskInstanceQuery().taskId(taskId).list().stream()
+                .flatMap(task -> callsTo(task.getProcessInstanceId()).stream())
+                .toList();
+    }
+
     /** Returns the ids of the call activities that led to a process instance, outermost first. */
     private List<String> callsTo(String instanceId) {
         HistoricProcessInstance instance = history.getObject()

@@ -33,16 +33,18 @@ public final class PlanChanges {
 
     /**
      * Like {@link #between}, for an approval that covers less too: the stack may drop acts, as for a guest that has
-     * stopped. The diagram's own rows must be the same, since a missing one may be a safeguard.
+     * stopped. A restart may also put back more. The diagram's own rows must be the same, since a missing one may be a
+     * safeguard.
      */
     public static List<PlanChange> beyond(WholePlan agreed, WholePlan now) {
         boolean dropsActs = !without(agreed.plan().acts(), now.plan().acts()).isEmpty()
-                && without(now.plan().acts(), agreed.plan().acts()).isEmpty()
+                && without(now.plan().acts(), agreed.plan().acts()).isEmpty();
+        boolean isCovered = (dropsActs || now.plan().onlyRestoresMoreThan(agreed.plan()))
                 && new WholePlan(agreed.plan(), now.drawn())
                         .inTermsOf(agreed)
                         .hash()
                         .equals(agreed.hash());
-        return dropsActs ? newFindings(agreed, now) : between(agreed, now);
+        return isCovered ? newFindings(agreed, now) : between(agreed, now);
     }
 
     /** Returns the findings that still block or need consent, although the approver saw them only as notes. */

@@ -45,6 +45,11 @@ public record StepContext(
         return new StepContext(runId, workId, step, person, others, round, since, runner, services);
     }
 
+    /** Returns a copy whose time counts from now. */
+    public StepContext fromNow() {
+        return new StepContext(runId, workId, step, person, inputs, round, now(), runner, services);
+    }
+
     /** Returns a copy that sends its commands through another runner. */
     public StepContext with(CommandRunner other) {
         return new StepContext(runId, workId, step, person, inputs, round, since, other, services);

@@ -92,6 +92,18 @@ public final class DeployedDiagram {
         return definitionId.equals(otherId) || digest(definitionId).equals(digest(otherId));
     }
 
+    /** Whether a new run of the same runbook would get other diagrams, forms or scripts than this active one has. */
+    public boolean isSuperseded(String runId) {
+        String own = versionOf(runId);
+        RepositoryService deployed = repository.getObject();
+        ProcessDefinition latest = deployed.createProcessDefinitionQuery()
+                .processDefinitionKey(deployed.getProcessDefinition(own).getKey())
+                .withoutTenantId()
+                .latestVersion()
+                .singleResult();
+        return latest != null && !isSameRunbook(own, latest.getId());
+    }
+
     private String digest(String definitionId) {
         var query = repository.getObject().createProcessDefinitionQuery().processDefinitionId(definitionId);
         ProcessDefinition version = query.singleResult();

@@ -7,6 +7,7 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
@@ -26,16 +27,22 @@ final class Gate {
 
     /** @param approved the checks of the approved plan; none if the runbook has no plan */
     static Outcome judge(RecordedCheck now, List<RecordedCheck> approved, Duration waited) {
+        return judge(now, approved, waited, CHECK_FAILED, SKIPPING);
+    }
+
+    /** For a check that is a part of another step. */
+    static Outcome judge(
+            RecordedCheck now, List<RecordedCheck> approved, Duration waited, FailureReason reason, String skipping) {
         List<CheckResult> obstacles = now.obstacles(approved);
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
         return waited.compareTo(now.order().within()) < 0
                 ? Outcome.again(Pauses.after(waited, MIN_PAUSE, MAX_PAUSE))
-                : Outcome.failed(failure(now, obstacles));
+                : Outcome.failed(failure(reason, now, obstacles).skippedBy(skipping));
     }
 
-    private static Failure failure(RecordedCheck check, List<CheckResult> obstacles) {
+    private static Failure failure(FailureReason reason, RecordedCheck check, List<CheckResult> obstacles) {
         List<Finding> findings = obstacles.stream()
                 .flatMap(result -> check.finding(result).stream())
                 .toList();
@@ -46,11 +53,10 @@ final class Gate {
         List<String> nodes = check.order().asksEvery()
                 ? obstacles.stream().map(CheckResult::subject).toList()
                 : List.of();
-        return Failure.of(CHECK_FAILED, check.name(), Finding.sentences(findings, MAX_NAMED))
+        return Failure.of(reason, check.name(), Finding.sentences(findings, MAX_NAMED))
                 .onNodes(nodes)
                 .withObjects(obstacles.stream().flatMap(Gate::objects).toList())
-                .withCommand(check.line(), output)
-                .skippedBy(SKIPPING);
+                .withCommand(check.line(), output);
     }
 
     /** What the second person reads. Never a bare node name, which other steps would take for a skipped node. */

@@ -11,6 +11,7 @@ import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.SkippedHosts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,19 @@ public final class DrawnChanges {
                 .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
                 .map(OpenChange::node)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the nodes that a wait does not ask because of its property {@code onlyWhereLeft}. */
+    List<String> nodesToPassOver(StepContext context) {
+        List<String> phrases = ChangeProperties.onlyWhereLeft(context);
+        if (phrases.isEmpty()) {
+            return List.of();
+        }
+        List<String> nodes = new ArrayList<>(context.cluster().nodeNames());
+        changes.openSince(context.lease().cluster(), context.lease().takenAt()).stream()
+                .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
+                .forEach(change -> nodes.remove(change.node()));
+        return nodes;
     }
 
     /** @param targets the nodes where the command has ended as expected, and passed its check */

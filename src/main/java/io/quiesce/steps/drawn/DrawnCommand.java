@@ -14,6 +14,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
@@ -41,6 +42,7 @@ public final class DrawnCommand {
     private final MayStop mayStop;
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
+    private final HookGate hookGate;
 
     DrawnCommand(
             RunValues values,
@@ -50,7 +52,8 @@ public final class DrawnCommand {
             CommandTargets targets,
             MayStop mayStop,
             DeployedDiagram diagrams,
-            SentSteps steps) {
+            SentSteps steps,
+            HookGate hookGate) {
         this.values = values;
         this.turns = turns;
         this.plans = plans;
@@ -59,6 +62,7 @@ public final class DrawnCommand {
         this.mayStop = mayStop;
         this.diagrams = diagrams;
         this.steps = steps;
+        this.hookGate = hookGate;
     }
 
     /**
@@ -74,6 +78,10 @@ public final class DrawnCommand {
     public Outcome repeat(StepContext context, DrawnAct change, List<Target> nodes) {
         Map<String, String> inputs = new HashMap<>(change.inputs());
         inputs.keySet().retainAll(Set.of("command", "within", "exitCodes"));
+        if (!change.input("onFailure").equals("note")) {
+            inputs.put("after", change.input("after"));
+            inputs.put("askOn", change.input("askOn"));
+        }
         inputs.put("acts", "yes");
         inputs.put("nodes", nodes.stream().map(Target::node).collect(Collectors.joining(",")));
         return askUnlessBegun(context, change.name(), nodes)
@@ -110,12 +118,13 @@ public final class DrawnCommand {
 
     /** A change that is under way is followed to its end, whatever has become of the cluster. */
     private Optional<Outcome> askUnlessBegun(StepContext context, String step, List<Target> going) {
-        return going.isEmpty()
-                        || values.progress(context)
-                                .filter(progress -> !progress.begun().isEmpty())
-                                .isPresent()
-                ? Optional.empty()
-                : mayStop.ask(context, step, going);
+        return going.isEmpty() || hasBegun(context) ? Optional.empty() : mayStop.ask(context, step, going);
+    }
+
+    private boolean hasBegun(StepContext context) {
+        return values.progress(context)
+                .filter(progress -> !progress.begun().isEmpty())
+                .isPresent();
     }
 
     private Outcome send(StepContext context, String bean, UnaryOperator<String> variable, Runnable requirePlanned) {
@@ -130,6 +139,23 @@ public final class DrawnCommand {
         if (order.acts()) {
             requirePlanned.run();
         }
+        if (order.line().equals(RebootSettings.AFTER_HOOK) && !hasBegun(context)) {
+            return hookGate.check(context, order.targets())
+                    .orElseGet(() -> beginHook(context.fromNow(), order, variable));
+        }
+        return takeTurn(context, order, variable);
+    }
+
+    /** The timeout counts from the first round that has passed the gate, even if that round sends nothing. */
+    private Outcome beginHook(StepContext context, CommandOrder order, UnaryOperator<String> variable) {
+        Outcome outcome = takeTurn(context, order, variable);
+        if (values.progress(context).isEmpty()) {
+            values.keep(context, CommandProgress.from(context.since()));
+        }
+        return outcome;
+    }
+
+    private Outcome takeTurn(StepContext context, CommandOrder order, UnaryOperator<String> variable) {
         CommandTurns.Round round = turns.next(context, order, scripts.of(context));
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());

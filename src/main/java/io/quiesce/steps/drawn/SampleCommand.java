@@ -36,6 +36,8 @@ import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,6 +161,20 @@ final class SampleCommand implements Step {
 
     @Override
     public Outcome run(StepContext context) {
+        return sample(
+                context,
+                changes.nodesToPassOver(context),
+                (unit, left, rows, sentence) -> drains.polled(context, unit, left, rows, sentence));
+    }
+
+    /** Turns what is left into the outcome of the step, like {@link Drains#polled}. */
+    @FunctionalInterface
+    interface Verdict {
+        Outcome of(String unit, long left, List<DrainRow> rows, String sentence);
+    }
+
+    /** @param passedOver nodes that count as skipped */
+    Outcome sample(StepContext context, Collection<String> passedOver, Verdict verdict) {
         RunScope scope = RunScope.of(context);
         List<Target> remaining = nodes.of(context, scope);
         List<Target> chosen = remaining.isEmpty()
@@ -178,18 +194,19 @@ final class SampleCommand implements Step {
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
         chosen.forEach(target -> command(line, target, placeholders));
         Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
-        Set<String> skipped = skippedHosts.of(context.runId());
+        Set<String> skipped = new HashSet<>(skippedHosts.of(context.runId()));
+        skipped.addAll(passedOver);
         if (poll.asksEvery() && !chosen.isEmpty()) {
             List<Target> targets = SkippedHosts.without(skipped, chosen);
             if (targets.isEmpty()) {
-                return drains.polled(context, poll.unit(), 0, List.of(), "");
+                return verdict.of(poll.unit(), 0, List.of(), "");
             }
             context.fanOut().over(targets, ask).forEach(poll::add);
         } else {
             scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
                     .forEach(poll::add);
         }
-        return poll.outcome(chosen.size());
+        return poll.outcome(chosen.size(), verdict);
     }
 
     private static CommandSpec specOf(StepContext context) {
@@ -298,14 +315,14 @@ final class SampleCommand implements Step {
             }
         }
 
-        Outcome outcome(int nodeCount) {
+        Outcome outcome(int nodeCount, Verdict verdict) {
             if ((left.isEmpty() && checked.isEmpty()) || (asksEvery() && !silent.isEmpty())) {
                 return Outcome.disturbed(failure(NO_ANSWER, silent));
             }
             if (awaitsCheck()) {
                 changes.checked(context, checked.values(), asksEvery());
                 AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
-                return drains.polled(context, unit(), check.left(), check.rows(), check.sentence());
+                return verdict.of(unit(), check.left(), check.rows(), check.sentence());
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
@@ -315,7 +332,7 @@ final class SampleCommand implements Step {
             if (total == 0) {
                 noteDoubts(nodeCount);
             }
-            return drains.polled(context, unit(), total, rows(), "");
+            return verdict.of(unit(), total, rows(), "");
         }
 
         private List<DrainRow> rows() {

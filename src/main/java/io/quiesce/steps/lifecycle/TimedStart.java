@@ -8,9 +8,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.lease.WaitingRuns;
@@ -24,7 +22,6 @@ import io.quiesce.runbooks.questions.Approvers;
 import io.quiesce.steps.planning.LateStart;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,11 +38,9 @@ final class TimedStart implements LateStart {
 
     private final WaitingRuns waiting;
     private final ClusterLock lock;
-    private final SiteClusters siteClusters;
+    private final EventsWhileWaiting events;
     private final Inventory inventory;
     private final Approvers approvers;
-    private final Battery battery;
-    private final OpenChanges changes;
     private final RunMemos memos;
     private final Transcript transcript;
     private final Messenger messenger;
@@ -56,11 +51,9 @@ final class TimedStart implements LateStart {
     TimedStart(
             WaitingRuns waiting,
             ClusterLock lock,
-            SiteClusters siteClusters,
+            EventsWhileWaiting events,
             Inventory inventory,
             Approvers approvers,
-            Battery battery,
-            OpenChanges changes,
             RunMemos memos,
             Transcript transcript,
             Messenger messenger,
@@ -69,11 +62,9 @@ final class TimedStart implements LateStart {
             TransactionTemplate transaction) {
         this.waiting = waiting;
         this.lock = lock;
-        this.siteClusters = siteClusters;
+        this.events = events;
         this.inventory = inventory;
         this.approvers = approvers;
-        this.battery = battery;
-        this.changes = changes;
         this.memos = memos;
         this.transcript = transcript;
         this.messenger = messenger;
@@ -150,21 +141,7 @@ final class TimedStart implements LateStart {
 
     @Override
     public List<PlanChange> eventsSinceStart(WaitingRun run) {
-        Instant started = run.lease().takenAt();
-        List<PlanChange> events = new ArrayList<>();
-        for (String cluster : siteClusters.of(run.lease())) {
-            battery.lastReport(cluster)
-                    .filter(started::isBefore)
-                    .ifPresent(time -> events.add(new PlanChange(
-                            "power failure",
-                            cluster,
-                            "A power failure was reported at %s.".formatted(TimeFormat.text(time)))));
-            changes.entries(cluster).stream()
-                    .filter(entry -> entry.since().isAfter(started))
-                    .forEach(entry -> events.add(new PlanChange(
-                            "new open change", cluster, entry.change().text())));
-        }
-        return events;
+        return events.of(run);
     }
 
     @Override

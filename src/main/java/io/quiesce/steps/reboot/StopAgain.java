@@ -12,6 +12,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DrawnCommand;
+import io.quiesce.steps.drawn.RepeatedWaits;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;
@@ -24,7 +25,8 @@ import org.springframework.stereotype.Component;
         keywords = {"drain", "repeatAfterPatch"},
         internal = true,
         text = "A patch may start services again. If the run was started with patch, this step repeats the last "
-                + "earlier change that has the property repeatAfterPatch, on the chosen nodes that await their reboot.",
+                + "earlier change that has the property repeatAfterPatch, on the chosen nodes that await their reboot. "
+                + "Then it repeats the waits that follow that change.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true)
@@ -37,6 +39,7 @@ final class StopAgain implements Step {
     private final SentSteps steps;
     private final DrawnCommand command;
     private final PlanCheck plans;
+    private final RepeatedWaits waits;
 
     StopAgain(
             RebootNodes nodes,
@@ -44,13 +47,15 @@ final class StopAgain implements Step {
             DeployedDiagram diagrams,
             SentSteps steps,
             DrawnCommand command,
-            PlanCheck plans) {
+            PlanCheck plans,
+            RepeatedWaits waits) {
         this.nodes = nodes;
         this.reboots = reboots;
         this.diagrams = diagrams;
         this.steps = steps;
         this.command = command;
         this.plans = plans;
+        this.waits = waits;
     }
 
     @Override
@@ -62,7 +67,15 @@ final class StopAgain implements Step {
                         diagrams.of(context.runId()).acts())
                 : Optional.empty();
         List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(context);
-        return waiting.isEmpty() ? Outcome.done() : command.repeat(context, stop.orElseThrow(), waiting);
+        if (waiting.isEmpty()) {
+            return Outcome.done();
+        }
+        Outcome sent = command.repeat(context, stop.orElseThrow(), waiting);
+        if (!(sent instanceof Outcome.Done)) {
+            return sent;
+        }
+        List<String> going = waiting.stream().map(Target::node).toList();
+        return waits.await(context, stop.orElseThrow(), going);
     }
 
     /** A retry comes here again, also for a node that is rebooting or is back. */

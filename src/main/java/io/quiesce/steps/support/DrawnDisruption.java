@@ -52,4 +52,16 @@ public final class DrawnDisruption {
                 .filter(act -> act.step().sendsCommand() && act.spec().kind() == StepKind.change)
                 .reduce((earlier, later) -> later);
     }
+
+    /** Returns the waits that always follow a change before the next one. They prove that it has taken effect. */
+    public static List<DrawnAct> waitsAfter(DrawnAct change, List<DrawnAct> acts) {
+        return acts.stream()
+                .dropWhile(act -> !act.path().equals(change.path()))
+                .skip(1)
+                .filter(act -> !act.placement().exceptional()
+                        && change.placement().when().containsAll(act.placement().when()))
+                .takeWhile(act -> act.spec().kind() != StepKind.change)
+                .filter(act -> act.spec().kind() == StepKind.wait)
+                .toList();
+    }
 }

@@ -15,6 +15,7 @@ import io.quiesce.steps.machines.HostCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,27 @@ class SiteStoriesIT extends SiteStory {
         assertThat(back.subList(back.indexOf("hosts"), back.size())).containsOnly("hosts");
         assertThat(List.of(hosts.apps.off(), hosts.ceph.off(), hosts.ovs.off())).allMatch(List::isEmpty);
         assertThat(tasksOfChildren(up)).isEmpty();
+    }
+
+    @Test
+    void aRestartForLaterFollowsTheShutdownOfEveryStack() {
+        Duration night = Duration.ofHours(10);
+        StoryRun up = start(
+                        RESTART,
+                        Map.of(
+                                "notBefore",
+                                hosts.apps.timeOn("db-1").plus(night).toString()))
+                .approve();
+        start(SHUTDOWN).approve().endsAt(OFF);
+
+        time.pass(night);
+
+        up.endsAt("End_SiteIsBack");
+        assertThat(List.of(hosts.apps.off(), hosts.ceph.off(), hosts.ovs.off())).allMatch(List::isEmpty);
+        assertThat(jdbc.sql("select phrase from open_change where closed_at is null")
+                        .query()
+                        .listOfRows())
+                .isEmpty();
     }
 
     @Test

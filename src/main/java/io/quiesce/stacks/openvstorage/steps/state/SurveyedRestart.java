@@ -7,6 +7,7 @@ import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The result of the survey before a restart: the plan, and the findings to read before approving it. */
 public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
@@ -25,6 +26,20 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
                     .orElse(List.of()));
         }
         return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
+    }
+
+    /** The record of a later shutdown gives the guests and the order of the masters. No further node may be switched on. */
+    @Override
+    public boolean onlyRestoresMoreThan(Surveyed earlier) {
+        return earlier instanceof SurveyedRestart agreed
+                && !plan.shutdown().equals(agreed.plan.shutdown())
+                && agreed.switchedOn().containsAll(switchedOn());
+    }
+
+    private List<String> switchedOn() {
+        return Stream.of(plan.backends(), plan.masters(), plan.extras())
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

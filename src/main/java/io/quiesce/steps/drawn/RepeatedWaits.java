@@ -1,0 +1,110 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.core.basics.Durations;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.StepRefused;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.steps.support.Waits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Polls the waits that follow a change in its diagram, after that change was sent again. Thread-safe. */
+@Component
+public final class RepeatedWaits {
+
+    private static final String WAIT = "waits after the patch";
+    private static final String SKIPPING = "These nodes are not rebooted. The run goes on.";
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+    private final SampleCommand sampler;
+    private final DeployedDiagram diagrams;
+    private final Decisions decisions;
+    private final SentSteps steps;
+    private final Waits waits;
+
+    RepeatedWaits(SampleCommand sampler, DeployedDiagram diagrams, Decisions decisions, SentSteps steps, Waits waits) {
+        this.sampler = sampler;
+        this.diagrams = diagrams;
+        this.decisions = decisions;
+        this.steps = steps;
+        this.waits = waits;
+    }
+
+    /**
+     * Polls until nothing is left, and fails at the run's drain limit.
+     *
+     * @param going the nodes that got the change again. A failure is about all of them, whichever node has answered
+     */
+    public Outcome await(StepContext context, DrawnAct change, List<String> going) {
+        List<String> passedOver = new ArrayList<>(RunScope.of(context).selectedNodes(context.input("nodes")));
+        passedOver.removeAll(going);
+        Outcome outcome = DrawnDisruption.waitsAfter(
+                        change, diagrams.of(context.runId()).acts())
+                .stream()
+                .filter(wait -> !wasOverridden(context.runId(), wait))
+                .map(wait -> poll(context, wait, passedOver))
+                .filter(polled -> !(polled instanceof Outcome.Done))
+                .findFirst()
+                .orElseGet(Outcome::done);
+        if (!(outcome instanceof Outcome.Again)) {
+            waits.end(context, WAIT);
+        }
+        return outcome instanceof Outcome.Failed failed
+                ? new Outcome.Failed(
+                        failed.failure().onNodes(going).skippedBy(SKIPPING), failed.mayPass(), failed.learned())
+                : outcome;
+    }
+
+    /** The decision of two people to go on applies to a wait as a whole. */
+    private boolean wasOverridden(String runId, DrawnAct wait) {
+        List<String> calls = wait.path().subList(0, wait.path().size() - 1);
+        return decisions.of(runId).stream()
+                .filter(decision -> decision.isConfirmed(Decision.PROCEED) || decision.isConfirmed(Decision.SKIP))
+                .anyMatch(decision -> steps.callsToTask(decision.taskId()).equals(calls));
+    }
+
+    private Outcome poll(StepContext context, DrawnAct wait, List<String> passedOver) {
+        try {
+            return sampler.sample(
+                    context.with(wait.inputs()),
+                    passedOver,
+                    (unit, left, rows, sentence) -> left == 0
+                            ? Outcome.done()
+                            : unfinished(
+                                    context,
+                                    wait,
+                                    sentence.isEmpty()
+                                            ? "Left: %d %s.".formatted(left, Naming.unit(left, unit))
+                                            : sentence));
+        } catch (StepRefused refused) {
+            return Outcome.failed(refused.failure());
+        }
+    }
+
+    private Outcome unfinished(StepContext context, DrawnAct wait, String sentence) {
+        Duration limit = Duration.parse(context.lease().setting("drainLimit"));
+        if (context.waited().compareTo(limit) >= 0) {
+            return Outcome.failed(Failure.of(
+                    StepFailureReason.TIMED_OUT,
+                    wait.name(),
+                    "After the patch, the wait has not ended within %s. %s"
+                            .formatted(Durations.text(limit), sentence)));
+        }
+        waits.show(context, WAIT, List.of(sentence.replaceFirst("\\.$", "")));
+        return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+    }
+}

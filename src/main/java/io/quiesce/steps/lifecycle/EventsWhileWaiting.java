@@ -1,0 +1,95 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.plan.PlanChange;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.steps.support.RunScope;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Finds what has happened while a run waited for its time, and needs a person although no plan shows it. Thread-safe. */
+@Component
+final class EventsWhileWaiting {
+
+    private static final String SUPERSEDED =
+            "Another version of the runbook or of its scripts was deployed. This run keeps the old one."
+                    + " To use the new one, reject this plan and start a new run.";
+
+    private final SiteClusters siteClusters;
+    private final Inventory inventory;
+    private final Battery battery;
+    private final OpenChanges changes;
+    private final DeployedDiagram diagrams;
+    private final ChildRuns children;
+    private final ReadOnlyRuns readOnlyRuns;
+
+    EventsWhileWaiting(
+            SiteClusters siteClusters,
+            Inventory inventory,
+            Battery battery,
+            OpenChanges changes,
+            DeployedDiagram diagrams,
+            ChildRuns children,
+            ReadOnlyRuns readOnlyRuns) {
+        this.siteClusters = siteClusters;
+        this.inventory = inventory;
+        this.battery = battery;
+        this.changes = changes;
+        this.diagrams = diagrams;
+        this.children = children;
+        this.readOnlyRuns = readOnlyRuns;
+    }
+
+    /** Call it once the plan has been made again. */
+    List<PlanChange> of(WaitingRun run) {
+        Lease lease = run.lease();
+        List<PlanChange> events = new ArrayList<>();
+        if (diagrams.isSuperseded(lease.runId())) {
+            events.add(new PlanChange("new version", lease.runbook(), SUPERSEDED));
+        }
+        for (String cluster : siteClusters.of(lease)) {
+            battery.lastReport(cluster)
+                    .filter(lease.takenAt()::isBefore)
+                    .ifPresent(time -> events.add(new PlanChange(
+                            "power failure",
+                            cluster,
+                            "A power failure was reported at %s.".formatted(TimeFormat.text(time)))));
+            Optional<Repair> repair = repairOf(run, inventory.require(cluster));
+            changes.entries(cluster).stream()
+                    .filter(entry -> entry.since().isAfter(lease.takenAt()))
+                    .map(OpenChanges.Entry::change)
+                    .filter(change -> repair.filter(its -> its.putsBack(change)).isEmpty())
+                    .forEach(change -> events.add(new PlanChange("new open change", cluster, change.text())));
+        }
+        return events;
+    }
+
+    /** In a site, the cluster's latest plan-only run shows what will be done there. */
+    private Optional<Repair> repairOf(WaitingRun run, Cluster cluster) {
+        String runId = run.lease().runId();
+        if (run.lease().cluster().equals(cluster.name())) {
+            return Optional.of(new Repair(
+                    new RunScope(run.lease(), cluster), diagrams.of(runId).acts()));
+        }
+        return children.ofParent(runId).stream()
+                .filter(child -> child.cluster().equals(cluster.name()))
+                .max(Comparator.comparing(ChildRun::startedAt))
+                .flatMap(child -> readOnlyRuns
+                        .of(child.id())
+                        .map(planned -> new Repair(
+                                new RunScope(planned.lease(), cluster),
+                                diagrams.ofVersion(child.definitionId()).acts())));
+    }
+}
