@@ -37,9 +37,11 @@ class FailedPatchStoriesIT extends SeriesStory<ScriptedHosts> {
         StoryRun run = patching(DISK_FULL);
         run.failsAt(PATCH).answer("abandon");
         run.endsAt("End_RebootAbandoned");
+        assertThat(run.page("live").at("/cluster/button/runbook").asText()).isEqualTo("hosts-restart");
         StoryRun restart = start("hosts-restart").approve();
         restart.endsAt("End_HostsAreBack");
         assertThat(restart.openChanges()).containsExactly("db-1 failed-patch");
+        assertThat(restart.page("live").at("/cluster/button/runbook").asText()).isEqualTo(RUNBOOK);
     }
 
     @ParameterizedTest

@@ -177,4 +177,24 @@ class ScriptStackStoriesIT extends Story<ScriptStackStoriesIT.Workers> {
         assertThat(hosts.changes()).isEmpty();
         run.approve().endsAt("End_HostIsBack");
     }
+
+    @Test
+    void aDrainStaysOpenDespiteAGoodStatusUntilTheOfferedRunbookHasReturnedTheNode() throws IOException {
+        String startHost = deployed("hosts-queue-start-host");
+        hosts.fault("db-2", Fault.REFUSES_REBOOT);
+        StoryRun reboot = start(deployed(REBOOT), Map.of("node", "db-2")).approve();
+        reboot.failsAt("Task_RebootHosts").answer("abandon");
+        reboot.endsAt("End_RebootAbandoned");
+        hosts.on(FOLDER + "return.sh .*", (node, line) -> Workers.exits(1, "no broker"));
+
+        StoryRun restart = start(deployed("hosts-queue-restart")).approve();
+        restart.asks("Task_ResolveFailure").answer("skip");
+        restart.endsAt("End_HostsAreBack");
+
+        assertThat(restart.openChanges()).containsExactly("db-2 drawn");
+        assertThat(restart.page("live").at("/cluster/button/runbook").asText()).isEqualTo(startHost);
+        hosts.on(FOLDER + "return.sh .*", (node, line) -> hosts.changed("return", node));
+        start(startHost, Map.of("node", "db-2")).approve().endsAt("End_HostIsBack");
+        assertThat(reboot.openChanges()).isEmpty();
+    }
 }

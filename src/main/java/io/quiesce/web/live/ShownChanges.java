@@ -10,6 +10,7 @@ import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,8 @@ final class ShownChanges {
         Map<String, RunFacts> makers = runs.factsById(open.stream().map(OpenChanges.Entry::runId));
         return open.stream()
                 .filter(entry -> isLast || own.contains(entry.runId()))
+                // the first repair is the main button, and service comes before another reboot
+                .sorted(Comparator.comparing(entry -> entry.change().is(OpenChange.FAILED_PATCH)))
                 .map(entry -> {
                     OpenChange change = entry.change();
                     StartButton repair = remedy(change, makers.get(entry.runId()), ends)
@@ -58,8 +61,12 @@ final class ShownChanges {
     }
 
     private static Optional<Remedy> remedy(OpenChange change, @Nullable RunFacts maker, RunbookEnds ends) {
-        if (change.isRunningCommand() || change.is(OpenChange.SHUTDOWN) || change.is(OpenChange.FAILED_PATCH)) {
+        if (change.isRunningCommand() || change.is(OpenChange.SHUTDOWN)) {
             return Optional.empty();
+        }
+        if (change.is(OpenChange.FAILED_PATCH)) {
+            return Optional.ofNullable(maker)
+                    .map(patcher -> new Remedy(patcher.runbook().key(), change.node()));
         }
         return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)
                 .flatMap(ends::of)
