@@ -118,6 +118,18 @@ quiesce:
         - { name: web-2, address: 127.0.0.1, port: 10117 }
       applications:
         - { name: shop, nodes: web-1, running: shop status, halt: shop stop, start: shop start }
+    - name: grid
+      stack: hosts
+      reboot: { before: depool, after: repool, patch: install-updates, needed: needs-reboot, health: count-members }
+      nodes:
+        - { name: g-1, address: 127.0.0.1, port: 10181, facts: { rack: a } }
+        - { name: g-2, address: 127.0.0.1, port: 10182, facts: { rack: a } }
+        - { name: g-3, address: 127.0.0.1, port: 10183, facts: { rack: b } }
+        - { name: g-4, address: 127.0.0.1, port: 10184, facts: { rack: b } }
+        - { name: g-5, address: 127.0.0.1, port: 10185, facts: { rack: c } }
+      applications:
+        - { name: cron, nodes: g-1, running: cron status, halt: cron stop, start: cron start }
+        - { name: member, running: member status, halt: member stop, start: member start }
   sites:
     - name: campus
       tiers: [[hosts], [ceph, ovs, vx]]

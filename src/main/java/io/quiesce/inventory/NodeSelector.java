@@ -44,6 +44,11 @@ public final class NodeSelector {
         record BadSelector(String why) implements NodeSelection {}
     }
 
+    /** Returns the selector without its optional roles. */
+    public static String withoutOptional(String text) {
+        return namesIn(text).stream().filter(name -> !name.startsWith(OPTIONAL)).collect(Collectors.joining(","));
+    }
+
     /** Splits the variable {@code node}, in which a batch has commas between its names. Keeps empty names. */
     public static List<String> namesIn(String node) {
         return Stream.of(node.split(",", -1)).map(String::strip).toList();

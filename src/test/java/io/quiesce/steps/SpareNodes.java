@@ -18,12 +18,17 @@ public final class SpareNodes implements MayStop {
     }
 
     @Override
+    public Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
+        return Optional.empty();
+    }
+
+    @Override
     public boolean isKeptInService(StepContext context, Target target) {
         return false;
     }
 
     @Override
-    public List<Finding> preflight(StepContext context, List<Finding> found) {
+    public List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack) {
         return List.of();
     }
 }

@@ -144,6 +144,44 @@ class HookStoriesIT extends SeriesStory<ScriptedCluster> {
     }
 
     @Test
+    void theLastHostInTheLoadBalancerIsNotTakenOutUnasked() {
+        hosts.on("repool", (node, line) -> ScriptedCluster.exits(1, "no such backend"));
+        StoryRun series = start("hosts-rolling-reboot").approve();
+        child(series, "web-1").failsAt("Task_ActByCommand").answer("abandon");
+
+        series.failsAt("Task_RunSeries", "web-1").answer("skip");
+
+        StoryRun last = child(series, "web-2");
+        assertThat(last.checkWarnings()).containsExactly("web-1 [reboot.after has not run]", "web [all hosts]");
+        assertThat(hosts.depooled()).containsExactly("web-1");
+        last.approve().until("the accepted reboot", () -> hosts.changes().contains("reboot web-2"));
+    }
+
+    @Test
+    void aSeriesAsksNoConsentForWhatAnEarlierTurnPutsBack() {
+        hosts.stopWorkload("shop");
+        hosts.fault("web-1", Fault.REFUSES_REBOOT);
+        StoryRun run = start("hosts-reboot-host", WEB_1).approve();
+        run.failsAt("Task_RebootHosts").answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+        hosts.fix("web-1", Fault.REFUSES_REBOOT);
+
+        StoryRun series = start("hosts-rolling-reboot");
+
+        assertThat(series.checkWarnings()).isEmpty();
+        series.approve().endsAt(DONE);
+    }
+
+    @Test
+    void aBatchOfAllHostsWarnsAlthoughNoApplicationRuns() {
+        hosts.stopWorkload("shop");
+        StoryRun run = start("hosts-reboot-host", Map.of("node", "web-1,web-2"));
+
+        assertThat(run.checkWarnings()).containsExactly("web [all hosts]");
+        run.approve().endsAt("End_HostIsBack");
+    }
+
+    @Test
     void aRunbookWithoutTheHooksWarns() throws IOException {
         String edited = new EditedRunbook("hosts-reboot-host")
                 .replace("inventory:before", "true")

@@ -6,13 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.CheckStatus;
-import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.steps.support.ApplicationCode;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +97,7 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         hosts.cutPower("db-2");
         StoryRun run = start(REBOOT, Map.of("node", "db-1"));
 
-        assertThat(warnings(run)).containsExactlyInAnyOrder("db-2 [SSH]", "hosts [ledger]");
+        assertThat(run.checkWarnings()).containsExactlyInAnyOrder("db-2 [SSH]", "hosts [ledger]", "hosts [all hosts]");
         run.approve().endsAt("End_HostIsBack");
     }
 
@@ -159,7 +156,7 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         hosts.stopWorkload("db-1");
         pause.answer("resume");
 
-        assertThat(warnings(child(series, "db-2"))).containsExactlyInAnyOrder("db-1 [ledger]", "hosts [ledger]");
+        assertThat(child(series, "db-2").checkWarnings()).containsExactlyInAnyOrder("db-1 [ledger]", "hosts [ledger]");
         assertThat(hosts.changes()).containsExactly("halt db-1", "reboot db-1", "start db-1");
     }
 
@@ -169,7 +166,7 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         StoryRun series = start("hosts-rolling-reboot");
 
         series.findings().assertHas(ApplicationCode.RUNS, "ledger", "db-1").assertLacks(ApplicationCode.RUNS_NOWHERE);
-        assertThat(warnings(series)).containsExactly("db-1 [ledger]");
+        assertThat(series.checkWarnings()).containsExactly("db-1 [ledger]");
         series.approve().endsAt(DONE);
     }
 
@@ -212,18 +209,5 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         run.approve().until("both are off", () -> hosts.off().size() == 2);
 
         assertThat(run.decisions()).containsExactly("operator approve");
-    }
-
-    /** Each reads like "db-2 [ledger]": the subject, and the objects that the approver accepts. */
-    private static List<String> warnings(StoryRun run) {
-        run.asks("Task_ApprovePlan");
-        return PlanDocument.parse(
-                        run.column("select body from plan where root_id = ?").get(0))
-                .checks()
-                .stream()
-                .flatMap(check -> check.results().stream())
-                .filter(result -> result.status() != CheckStatus.OK)
-                .map(result -> result.subject() + " " + result.objectNames())
-                .toList();
     }
 }

@@ -168,7 +168,7 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
     @Test
     void anAbortedSeriesLeavesThePatchOfItsNodeRunning() {
         StoryRun run = start("hosts-rolling-reboot", Map.of("patch", true)).approve();
-        child(run, "db-1").passes(PATCH);
+        run.until("the patch", () -> run.openChanges().contains("db-1 patch"));
         time.pass(Duration.ofSeconds(5));
 
         run.abort();

@@ -285,7 +285,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         assertThat(shown.path("state").asText()).isEqualTo("degraded");
         assertThat(shown.at("/remedy/runbook").asText()).isEqualTo("hosts-restart");
         assertThat(shown.at("/checks/0/nodes/0/name").asText()).isEqualTo("db-2");
-        assertThat(auditor.get("/api/v1/clusters").body()).hasSize(5);
+        assertThat(auditor.get("/api/v1/clusters").body()).hasSize(6);
     }
 
     @Test

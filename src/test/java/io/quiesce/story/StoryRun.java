@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.step.FailureAssert;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.scenario.Desk;
@@ -118,6 +120,19 @@ public final class StoryRun {
     public ShownFindings findings() {
         asks("Task_ApprovePlan");
         return ShownFindings.of(run);
+    }
+
+    /** Each reads like "db-2 [ledger]": the subject, and the objects that the approver accepts. */
+    public List<String> checkWarnings() {
+        asks("Task_ApprovePlan");
+        return PlanDocument.parse(
+                        column("select body from plan where root_id = ?").get(0))
+                .checks()
+                .stream()
+                .flatMap(check -> check.results().stream())
+                .filter(result -> result.status() != CheckStatus.OK)
+                .map(result -> result.subject() + " " + result.objectNames())
+                .toList();
     }
 
     public StoryRun approve() {

@@ -60,6 +60,24 @@ public final class SentCommands {
         return commands(runId, step, nodes, "c.kind = 'act'", atMost);
     }
 
+    /**
+     * Whether a change of the run may have reached any of these nodes.
+     *
+     * @param nodes at least one
+     */
+    public boolean hasChanged(String runId, Collection<String> nodes) {
+        String sql =
+                """
+                select no from command where root_id = :root and node in (:nodes) and kind in ('act', 'long_act')
+                and (outcome is null or outcome <> 'not started') limit 1""";
+        return jdbc.sql(sql)
+                .param("root", runId)
+                .param("nodes", List.copyOf(nodes))
+                .query(Long.class)
+                .optional()
+                .isPresent();
+    }
+
     private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int atMost) {
         return nodes.isEmpty()
                 ? List.of()

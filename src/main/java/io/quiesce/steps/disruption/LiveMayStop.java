@@ -5,6 +5,8 @@ import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.run.lease.Battery;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
@@ -13,21 +15,29 @@ import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.steps.support.StopObstacles;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Puts the question to the cluster's stack, and polls a "no" for a while before a person is asked. */
@@ -50,6 +60,10 @@ final class LiveMayStop implements MayStop {
     private final OpenChangeProbe openChanges;
     private final Battery battery;
     private final Waits waits;
+    private final RunbookVersions versions;
+    private final SentCommands commands;
+    private final RunValues values;
+    private final DrainSettings settings;
 
     LiveMayStop(
             List<StackSupport> stacks,
@@ -59,7 +73,11 @@ final class LiveMayStop implements MayStop {
             DeployedDiagram diagrams,
             OpenChangeProbe openChanges,
             Battery battery,
-            Waits waits) {
+            Waits waits,
+            RunbookVersions versions,
+            SentCommands commands,
+            RunValues values,
+            DrainSettings settings) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
@@ -68,10 +86,39 @@ final class LiveMayStop implements MayStop {
         this.openChanges = openChanges;
         this.battery = battery;
         this.waits = waits;
+        this.versions = versions;
+        this.commands = commands;
+        this.values = values;
+        this.settings = settings;
     }
 
     @Override
     public Optional<Outcome> ask(StepContext context, String step, Collection<Target> going) {
+        return answer(context, step, going, false);
+    }
+
+    @Override
+    public Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
+        if (going.isEmpty() || javaStack(RunScope.of(context)).isPresent()) {
+            return Optional.empty();
+        }
+        Outages outages = outages(context);
+        List<String> group = outages.groupOf(going.stream().map(Target::node).toList());
+        if (outages.isWholeShutdown(group) || !checks.lacksBaseline(context, group)) {
+            return Optional.empty();
+        }
+        Duration left = settings.healthDelay().minus(context.waited());
+        if (left.compareTo(Duration.ZERO) > 0
+                && isDrainBegun(context, outages, group)
+                && !battery.mustYield(context.runId())) {
+            waits.show(context, WAIT, List.of("The other hosts get time to notice the drain"));
+            return Optional.of(Outcome.again(Collections.min(List.of(left, MAX_PAUSE))));
+        }
+        return answer(context, step, going, true);
+    }
+
+    private Optional<Outcome> answer(
+            StepContext context, String step, Collection<Target> going, boolean takesBaseline) {
         List<String> nodes = going.stream().map(Target::node).toList();
         if (nodes.isEmpty()) {
             return Optional.empty();
@@ -90,7 +137,7 @@ final class LiveMayStop implements MayStop {
                     List.of("The cluster runs on battery"),
                     () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
         }
-        StopObstacles obstacles = obstacles(context, going, nodes);
+        StopObstacles obstacles = obstacles(context, going, nodes, takesBaseline);
         if (obstacles.findings().isEmpty()) {
             waits.end(context, WAIT);
             return Optional.empty();
@@ -135,8 +182,9 @@ final class LiveMayStop implements MayStop {
         RunScope scope = RunScope.of(context);
         return battery.since(scope.cluster().name())
                 .filter(failure -> !refused.isBatteryOverruled(context.runId(), failure))
-                .map(failure -> diagrams.of(context.runId()).acts())
-                .filter(acts -> DrawnDisruption.reboots(acts) || !DrawnDisruption.isWholeShutdown(acts, scope, nodes))
+                .map(failure -> outages(context))
+                .filter(outages ->
+                        DrawnDisruption.reboots(outages.acts()) || !outages.isWholeShutdown(outages.groupOf(nodes)))
                 .isPresent();
     }
 
@@ -151,31 +199,58 @@ final class LiveMayStop implements MayStop {
     }
 
     @Override
-    public List<Finding> preflight(StepContext context, List<Finding> found) {
-        RunScope scope = RunScope.of(context);
-        List<DrawnAct> acts = diagrams.of(context.runId()).acts();
-        List<List<String>> groups = acts.stream()
-                .flatMap(act -> DrawnDisruption.selectorOf(act).stream())
-                .map(scope::remainingNodes)
+    public List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack) {
+        Outages outages = outages(context);
+        List<List<String>> groups = Stream.concat(outages.groups().stream(), Stream.of(List.copyOf(ofStack)))
                 .distinct()
-                .filter(going -> !going.isEmpty() && !DrawnDisruption.isWholeShutdown(acts, scope, going))
+                .filter(group -> !group.isEmpty() && !outages.isWholeShutdown(group))
                 .toList();
-        return groups.isEmpty() || javaStack(scope).isPresent() ? List.of() : checks.plan(context, groups, found);
+        if (groups.isEmpty()) {
+            return List.of();
+        }
+        if (javaStack(outages.scope()).isEmpty()) {
+            return checks.plan(context, groups, found);
+        }
+        checks.planOpenChanges(context, groups);
+        return List.of();
     }
 
-    private StopObstacles obstacles(StepContext context, Collection<Target> going, List<String> nodes) {
-        RunScope scope = RunScope.of(context);
+    private StopObstacles obstacles(
+            StepContext context, Collection<Target> going, List<String> nodes, boolean takesBaseline) {
+        Outages outages = outages(context);
+        List<String> group = outages.groupOf(nodes);
         List<Finding> patches = openChanges.runningPatches(context, going);
-        if (!patches.isEmpty()
-                || DrawnDisruption.isWholeShutdown(diagrams.of(context.runId()).acts(), scope, nodes)) {
+        if (!patches.isEmpty() || outages.isWholeShutdown(group)) {
             return new StopObstacles(patches);
         }
         Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
-        return javaStack(scope)
+        StopObstacles ofStack = javaStack(outages.scope())
                 .map(stack -> stack.findObstaclesToStopping(context, going))
                 .map(found ->
                         found.notCoveredBy(approved.map(StoredPlan::findings).orElse(List.of())))
-                .orElseGet(() -> new StopObstacles(checks.obstacles(context, nodes, approved)));
+                .orElseGet(() -> new StopObstacles(checks.obstacles(
+                        context, group, approved, isDrainBegun(context, outages, group), takesBaseline)));
+        List<Finding> findings = new ArrayList<>(ofStack.findings());
+        findings.addAll(checks.openChanges(context, group, approved));
+        return new StopObstacles(findings, ofStack.unreadable());
+    }
+
+    /** Any change counts, because a user's diagram need not mark the one that drains. */
+    private boolean isDrainBegun(StepContext context, Outages outages, List<String> group) {
+        Set<String> nodes = new HashSet<>(outages.drainedThrough(group));
+        nodes.addAll(values.drained(context.runId()));
+        return commands.hasChanged(context.runId(), nodes);
+    }
+
+    private Outages outages(StepContext context) {
+        RunScope scope = RunScope.of(context);
+        return new Outages(diagrams.of(context.runId()).acts(), scope, () -> shutdownOf(scope.cluster()));
+    }
+
+    private List<DrawnAct> shutdownOf(Cluster cluster) {
+        return versions.forStart(cluster.name(), cluster.stack().shutdownRunbook())
+                .map(runbook -> runbook.outline().acts())
+                .orElse(List.of());
     }
 
     private Optional<StackSupport> javaStack(RunScope scope) {

@@ -42,14 +42,27 @@ final class MayStopScript {
     /** @param line empty if no script could be run */
     record Answer(String line, CheckResult result) {}
 
+    boolean exists(StepContext context) {
+        try {
+            return find(context).isPresent();
+        } catch (UnusableScript unusable) {
+            return true;
+        }
+    }
+
+    private Optional<Script> find(StepContext context) {
+        return diagrams.of(context.runId())
+                .runbook()
+                .stackFiles()
+                .mayStop(context.cluster().stack().id());
+    }
+
     /** Returns empty if the stack has no such script. */
     Optional<Answer> ask(StepContext context, Collection<String> going) {
         RunScope scope = RunScope.of(context);
         Drawn drawn = diagrams.of(context.runId());
         try {
-            return drawn.runbook()
-                    .stackFiles()
-                    .mayStop(scope.cluster().stack().id())
+            return find(context)
                     .map(script -> run(context, script, going, scope.targets(candidates(drawn.acts(), scope, going))));
         } catch (UnusableScript unusable) {
             String why = unusable.getMessage() + " " + unusable.remedy();

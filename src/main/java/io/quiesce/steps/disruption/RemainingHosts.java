@@ -68,10 +68,38 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
 
     CheckResult allWell() {
         List<String> names = hosts.stream().map(HostState::node).sorted().toList();
-        String sentence = names.isEmpty()
-                ? "No other host stays in service."
-                : "Nothing is wrong with %s.".formatted(Naming.all(names));
-        return CheckResult.of(NAME, cluster, CheckStatus.OK, sentence);
+        return CheckResult.of(NAME, cluster, CheckStatus.OK, "Nothing is wrong with %s.".formatted(Naming.all(names)));
+    }
+
+    List<String> silent() {
+        return hosts.stream()
+                .filter(host -> host.silence().isPresent())
+                .map(HostState::node)
+                .toList();
+    }
+
+    List<CheckResult> health() {
+        return hosts.stream().flatMap(host -> host.health().stream()).toList();
+    }
+
+    /**
+     * Returns the hosts without the health results that the run's own drain may have caused.
+     *
+     * @param baseline their health once the drain had taken effect. Without a result here, a host cannot be compared
+     */
+    RemainingHosts afterDrain(List<CheckResult> baseline) {
+        List<HostState> judged = hosts.stream()
+                .map(host -> new HostState(
+                        host.node(),
+                        host.silence(),
+                        host.running(),
+                        host.health().filter(now -> isWorse(now, baseline))))
+                .toList();
+        return new RemainingHosts(cluster, judged, planned);
+    }
+
+    private static boolean isWorse(CheckResult now, List<CheckResult> baseline) {
+        return baseline.stream().anyMatch(then -> then.subject().equals(now.subject()) && !then.covers(now));
     }
 
     /** Returns the findings that let a later question tell what has stopped since. */
@@ -82,7 +110,7 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
                 .toList();
     }
 
-    private static CheckResult warning(String subject, String sentence, List<String> objects) {
+    static CheckResult warning(String subject, String sentence, List<String> objects) {
         List<Item> items = objects.stream().map(name -> new Item(name, "")).toList();
         return new CheckResult(NAME, subject, CheckStatus.WARNING, sentence, items, List.of(), null, null, "");
     }

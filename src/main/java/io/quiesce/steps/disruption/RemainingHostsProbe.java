@@ -4,7 +4,9 @@ import static java.util.function.Predicate.not;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Application;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.plan.Plans;
@@ -13,11 +15,13 @@ import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,12 +40,22 @@ final class RemainingHostsProbe {
     private final SeriesStore seriesStore;
     private final Plans plans;
     private final RunValues values;
+    private final OpenChanges changes;
+    private final OpenChangeProbe changeProbe;
 
-    RemainingHostsProbe(ChildRuns children, SeriesStore seriesStore, Plans plans, RunValues values) {
+    RemainingHostsProbe(
+            ChildRuns children,
+            SeriesStore seriesStore,
+            Plans plans,
+            RunValues values,
+            OpenChanges changes,
+            OpenChangeProbe changeProbe) {
         this.children = children;
         this.seriesStore = seriesStore;
         this.plans = plans;
         this.values = values;
+        this.changes = changes;
+        this.changeProbe = changeProbe;
     }
 
     /** @param found the findings of the run's own plan */
@@ -52,6 +66,42 @@ final class RemainingHostsProbe {
     /** Asks only the hosts that the run's series has finished, and leaves their health to the stack. */
     RemainingHosts done(StepContext context, Collection<String> going) {
         return ask(context, going, List.of(), false);
+    }
+
+    /** Asks only the hosts that have an open change, which somebody may have put back by hand. */
+    HostsInService inService(StepContext context, Collection<String> going) {
+        List<String> others = RunScope.of(context).remainingNodes("all").stream()
+                .filter(not(going::contains))
+                .toList();
+        Set<String> changed = leftByOtherRuns(context, others).stream()
+                .map(OpenChange::node)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (changed.isEmpty()) {
+            return new HostsInService(context.cluster().name(), others, List.of());
+        }
+        putBackByThen(context.runId(), going).forEach(changed::remove);
+        changeProbe.refresh(context, changed);
+        return new HostsInService(context.cluster().name(), others, leftByOtherRuns(context, changed));
+    }
+
+    private List<OpenChange> leftByOtherRuns(StepContext context, Collection<String> nodes) {
+        return changes.entries(context.cluster().name()).stream()
+                .filter(entry -> !entry.runId().equals(context.runId()))
+                .map(OpenChanges.Entry::change)
+                .filter(change -> nodes.contains(change.node()))
+                .toList();
+    }
+
+    /** The plan of a series counts on its earlier turns. If one of them fails, nobody has accepted what it leaves. */
+    private List<String> putBackByThen(String runId, Collection<String> going) {
+        return nodesOf(children
+                .of(runId)
+                .filter(ChildRun::planOnly)
+                .flatMap(child -> seriesStore.of(child.parentId()))
+                .filter(not(Series::ofSite))
+                .stream()
+                .flatMap(series -> series.turns(TurnState.WAITING).stream())
+                .takeWhile(turn -> Collections.disjoint(turn.turn().nodes(), going)));
     }
 
     private RemainingHosts ask(StepContext context, Collection<String> going, List<Finding> found, boolean isDefault) {
@@ -75,6 +125,9 @@ final class RemainingHostsProbe {
     /** Leaves out what the run itself has halted on other hosts, and what it was told not to rely on. */
     private Map<String, Set<String>> planned(RunScope scope, Collection<String> going, List<Finding> findings) {
         Set<String> halted = new HashSet<>(values.drained(scope.lease().runId()));
+        if (halted.containsAll(scope.remainingNodes("all"))) {
+            return Map.of();
+        }
         halted.removeAll(going);
         Map<String, Set<String>> planned = ApplicationFindings.running(findings);
         planned.keySet()

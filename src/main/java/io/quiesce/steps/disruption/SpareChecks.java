@@ -11,15 +11,17 @@ import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.RunScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers the question for a stack that has no Java, in the form of checks. The plan shows them, and a warning that its
- * approver has accepted no longer counts. Thread-safe.
+ * Answers the question in the form of checks; for a stack in Java, only as far as it is about open changes. The plan
+ * shows them, and a warning that its approver has accepted no longer counts. Thread-safe.
  */
 @Component
 final class SpareChecks {
@@ -38,14 +40,21 @@ final class SpareChecks {
     private final CheckResults results;
     private final Plans plans;
     private final ChildRuns children;
+    private final HealthBaselines baselines;
 
     SpareChecks(
-            MayStopScript script, RemainingHostsProbe probe, CheckResults results, Plans plans, ChildRuns children) {
+            MayStopScript script,
+            RemainingHostsProbe probe,
+            CheckResults results,
+            Plans plans,
+            ChildRuns children,
+            HealthBaselines baselines) {
         this.script = script;
         this.probe = probe;
         this.results = results;
         this.plans = plans;
         this.children = children;
+        this.baselines = baselines;
     }
 
     /**
@@ -66,6 +75,7 @@ final class SpareChecks {
             if (ofScript.isEmpty() && !isTurnOfOlderSeries(context.runId())) {
                 problems.addAll(hosts.onlyCopies(going));
             }
+            problems.addAll(outOfService(context, going, hosts.silent()));
             ofScript.ifPresent(checks::add);
             if (ofScript.isEmpty() || !problems.isEmpty()) {
                 checks.add(ofHosts(context, id + "/hosts", problems.isEmpty() ? List.of(hosts.allWell()) : problems));
@@ -76,19 +86,73 @@ final class SpareChecks {
         return running;
     }
 
-    /** Asks now, and returns what speaks against the disruption and was not accepted. */
-    List<Finding> obstacles(StepContext context, List<String> going, Optional<StoredPlan> approved) {
+    /** Like {@link #plan}, for a stack that asks its hosts by itself. */
+    void planOpenChanges(StepContext context, List<List<String>> groups) {
+        List<CheckResult> problems = groups.stream()
+                .flatMap(going -> outOfService(context, going, List.of()).stream())
+                .distinct()
+                .toList();
+        results.replace(
+                context.runId(),
+                ID,
+                problems.isEmpty() ? List.of() : List.of(ofHosts(context, ID + "hosts", problems)));
+    }
+
+    private List<CheckResult> outOfService(StepContext context, List<String> going, List<String> silent) {
+        HostsInService hosts = probe.inService(context, going);
+        return Stream.concat(hosts.problems().stream(), hosts.noneLeft(silent).stream())
+                .toList();
+    }
+
+    /** Returns the open changes of other hosts that were not accepted. */
+    List<Finding> openChanges(StepContext context, List<String> going, Optional<StoredPlan> approved) {
+        return unaccepted(ofHosts(context, ID, probe.inService(context, going).problems()), approved);
+    }
+
+    /** Whether the answer depends on the health of other hosts, and has nothing to compare that with yet. */
+    boolean lacksBaseline(StepContext context, List<String> going) {
+        RunScope scope = RunScope.of(context);
+        return scope.remainingNodes("all").stream()
+                        .filter(node -> !going.contains(node))
+                        .anyMatch(
+                                node -> scope.cluster().rebootOf(node).health().isPresent())
+                && !script.exists(context)
+                && baselines.find(context.runId(), going).isEmpty();
+    }
+
+    /**
+     * Asks now, and returns what speaks against the disruption and was not accepted.
+     *
+     * @param isDrainBegun whether the health of the other hosts may show a change of this run
+     * @param takesBaseline whether that health is what later questions compare with, provided that nothing else is wrong
+     */
+    List<Finding> obstacles(
+            StepContext context,
+            List<String> going,
+            Optional<StoredPlan> approved,
+            boolean isDrainBegun,
+            boolean takesBaseline) {
+        Optional<RecordedCheck> ofScript = ofScript(context, ID, going);
+        if (ofScript.isPresent()) {
+            return unaccepted(ofScript.get(), approved);
+        }
+        RemainingHosts hosts = probe.neighbours(
+                context, going, approved.map(StoredPlan::findings).orElse(List.of()));
+        RemainingHosts judged = isDrainBegun ? hosts.afterDrain(baselines.find(context.runId(), going)) : hosts;
+        List<CheckResult> problems = new ArrayList<>(judged.problems());
+        // a plan of an earlier release had no such warning that its approver could have accepted
+        if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
+            problems.addAll(hosts.onlyCopies(going));
+        }
+        List<Finding> obstacles = unaccepted(ofHosts(context, ID, problems), approved);
+        if (takesBaseline && obstacles.isEmpty()) {
+            baselines.save(context, going, hosts.health());
+        }
+        return obstacles;
+    }
+
+    private static List<Finding> unaccepted(RecordedCheck now, Optional<StoredPlan> approved) {
         List<RecordedCheck> accepted = approved.map(SpareChecks::checksOf).orElse(List.of());
-        RecordedCheck now = ofScript(context, ID, going).orElseGet(() -> {
-            RemainingHosts hosts = probe.neighbours(
-                    context, going, approved.map(StoredPlan::findings).orElse(List.of()));
-            List<CheckResult> problems = new ArrayList<>(hosts.problems());
-            // a plan of an earlier release had no such warning that its approver could have accepted
-            if (!accepted.isEmpty()) {
-                problems.addAll(hosts.onlyCopies(going));
-            }
-            return ofHosts(context, ID, problems);
-        });
         return now.obstaclesDespite(accepted).stream()
                 .flatMap(result -> now.finding(result).stream())
                 .toList();

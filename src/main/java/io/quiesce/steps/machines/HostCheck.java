@@ -106,26 +106,33 @@ public final class HostCheck {
      */
     public List<Finding> addTo(
             List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff) {
-        return addTo(ofStack, context, answering, goingOff, Map.of());
+        return sorted(ofStack, check(context, answering, goingOff, goingOff, false, Map.of()));
     }
 
-    /** @param linesOfStack the inventory's command lines that the stack's own steps send, by a name for them */
+    /**
+     * For a stack whose own steps shut nothing down.
+     *
+     * @param leaving the nodes that these steps take out of service
+     * @param linesOfStack the inventory's command lines that they send, by a name for them
+     */
     public List<Finding> addTo(
             List<Finding> ofStack,
             StepContext context,
             Collection<String> answering,
-            Collection<String> goingOff,
+            Collection<String> leaving,
             Map<String, String> linesOfStack) {
-        return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false, linesOfStack).stream())
-                .sorted()
-                .toList();
+        return sorted(ofStack, check(context, answering, List.of(), leaving, false, linesOfStack));
+    }
+
+    private static List<Finding> sorted(List<Finding> ofStack, List<Finding> ofHosts) {
+        return Stream.concat(ofStack.stream(), ofHosts.stream()).sorted().toList();
     }
 
     /** Checks the nodes of the cluster, for a runbook that has no probes of a stack. */
     public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
         List<String> all =
                 PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
-        return check(context, all, List.of(), mayBeOff, Map.of()).stream()
+        return check(context, all, List.of(), List.of(), mayBeOff, Map.of()).stream()
                 .sorted()
                 .toList();
     }
@@ -134,6 +141,7 @@ public final class HostCheck {
             StepContext context,
             Collection<String> probed,
             Collection<String> goingOff,
+            Collection<String> leaving,
             boolean mayBeOff,
             Map<String, String> linesOfStack) {
         String runId = context.runId();
@@ -179,7 +187,7 @@ public final class HostCheck {
         findings.addAll(battery.ofLastShutdown(scope.lease()));
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
-        findings.addAll(mayStop.preflight(context, findings));
+        findings.addAll(mayStop.preflight(context, findings, leaving));
         return ApplicationFindings.joined(findings);
     }
 

@@ -152,9 +152,10 @@ final class PatchHosts implements Step {
                         latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
-        Map<Target, String> busy = blockers.busy(context, due, BlockerProbe::packageManagers);
-        Optional<Outcome> veto =
-                blockers.outcome(context, name(), busy, NOT_PATCHED).or(() -> nodes.veto(context, name(), due));
+        Optional<Outcome> veto = nodes.awaitDrain(context, name(), due)
+                .or(() -> blockers.outcome(
+                        context, name(), blockers.busy(context, due, BlockerProbe::packageManagers), NOT_PATCHED))
+                .or(() -> nodes.veto(context, name(), due));
         if (veto.isPresent()) {
             return veto;
         }

@@ -159,9 +159,12 @@ final class RebootHosts implements Step {
             Map<Target, Boot> due = probe();
             followEarlierRequests(due);
             dropUnneeded(due);
-            busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::all));
-            due.keySet().removeAll(busy.keySet());
-            Optional<Outcome> veto = nodes.veto(context, name(), List.copyOf(due.keySet()));
+            Optional<Outcome> veto = nodes.awaitDrain(context, name(), due.keySet())
+                    .or(() -> {
+                        busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::all));
+                        due.keySet().removeAll(busy.keySet());
+                        return nodes.veto(context, name(), List.copyOf(due.keySet()));
+                    });
             if (veto.isEmpty()) {
                 request(due);
             }

@@ -10,6 +10,7 @@ import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.StackSupport;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,11 @@ final class RebootNodes {
 
     boolean isAnySkipped(StepContext context) {
         return of(context).size() < nodes.of(context).size();
+    }
+
+    /** Call it before any other wait: a host that falls sick during that must not pass for an effect of the drain. */
+    Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
+        return mayStop.awaitDrain(context, step, going);
     }
 
     /**

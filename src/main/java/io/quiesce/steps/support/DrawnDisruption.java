@@ -1,10 +1,8 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.StepKind;
-import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,14 +27,9 @@ public final class DrawnDisruption {
                 : act.property(DISRUPTS);
     }
 
-    /**
-     * Whether a disruption belongs to the end of the whole cluster's work, which has preconditions of its own. That is
-     * so if the run is not about single nodes, and either shuts nodes down or leaves none in service.
-     */
-    public static boolean isWholeShutdown(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
-        boolean isDrawn = acts.stream().anyMatch(act -> act.property(DISRUPTS).isPresent());
-        return !scope.lease().settings().containsKey(NodeSelector.NODE)
-                && (!(reboots(acts) || isDrawn) || going.containsAll(scope.remainingNodes("all")));
+    /** Whether the step is a drawn change that says which nodes it takes out of service. */
+    public static boolean isMarked(DrawnAct act) {
+        return act.property(DISRUPTS).isPresent();
     }
 
     /** Whether any of the steps patches or reboots a node. */

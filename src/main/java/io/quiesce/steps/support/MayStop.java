@@ -23,15 +23,24 @@ public interface MayStop {
      */
     Optional<Outcome> ask(StepContext context, String step, Collection<Target> going);
 
+    /**
+     * Call it between the drain and a patch, reboot or power-off. The health lines of the other hosts may see the drain,
+     * so this waits until they have, and stores their results for {@link #ask} to compare with. Safe to repeat.
+     *
+     * @return empty once that is done; otherwise the outcome that the step must return
+     */
+    Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going);
+
     /** Whether a person has answered a "no" by skipping the node. The run then never takes it out of service. */
     boolean isKeptInService(StepContext context, Target target);
 
     /**
      * Asks as a pre-flight check, for each disruption of the runbook, so that the approver can accept a warning. A
-     * stack in Java does that in its own checks.
+     * stack in Java asks its hosts in its own checks.
      *
      * @param found what the pre-flight checks have found so far
+     * @param ofStack the nodes that the steps of a stack in Java take out of service, which the diagram does not name
      * @return more findings for the plan
      */
-    List<Finding> preflight(StepContext context, List<Finding> found);
+    List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack);
 }

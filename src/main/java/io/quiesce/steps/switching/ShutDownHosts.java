@@ -107,7 +107,8 @@ public final class ShutDownHosts implements Step {
     }
 
     private Outcome shutDown(StepContext context, List<Target> going) {
-        Optional<Outcome> refusal = mayStop.ask(context, name(), going);
+        Optional<Outcome> refusal =
+                mayStop.awaitDrain(context, name(), going).or(() -> mayStop.ask(context, name(), going));
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.steps.support.ApplicationFindings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RemainingHostsTest {
 
@@ -54,5 +58,82 @@ class RemainingHostsTest {
         assertThat(new RemainingHosts("web", List.of(silent), SHOP_ON_BOTH).problems())
                 .singleElement()
                 .matches(now -> !accepted.covers(now));
+    }
+
+    private static CheckResult health(String node, CheckStatus status, String... objects) {
+        return RemainingHosts.warning(node, "Members were counted.", List.of(objects))
+                .with(status);
+    }
+
+    private static RemainingHosts reporting(CheckResult health) {
+        HostState other = new HostState(health.subject(), Optional.empty(), Set.of("shop"), Optional.of(health));
+        return new RemainingHosts("web", List.of(other), SHOP_ON_BOTH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OK, 0", "WARNING, 1", "CRITICAL, 1", "UNKNOWN, 1"})
+    void beforeTheDrainAnyBadHealthCounts(CheckStatus status, int problems) {
+        RemainingHosts hosts = reporting(health("web-2", status));
+
+        assertThat(hosts.problems()).hasSize(problems);
+        assertThat(hosts.health()).containsExactly(health("web-2", status));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OK, OK, 0",
+        "OK, WARNING, 1",
+        "WARNING, OK, 0",
+        "WARNING, WARNING, 0",
+        "WARNING, CRITICAL, 1",
+        "WARNING, UNKNOWN, 1",
+        "CRITICAL, WARNING, 0",
+        "CRITICAL, CRITICAL, 0"
+    })
+    void afterTheDrainOnlyWorseHealthCounts(CheckStatus then, CheckStatus now, int problems) {
+        RemainingHosts hosts = reporting(health("web-2", now)).afterDrain(List.of(health("web-2", then)));
+
+        assertThat(hosts.problems()).hasSize(problems);
+    }
+
+    @Test
+    void aFurtherMissingMemberIsWorse() {
+        CheckResult now = health("web-2", CheckStatus.WARNING, "web-1", "web-9");
+        CheckResult then = health("web-2", CheckStatus.WARNING, "web-1");
+
+        assertThat(reporting(now).afterDrain(List.of(then)).problems()).containsExactly(now);
+    }
+
+    @Test
+    void aHostIsComparedOnlyWithItself() {
+        RemainingHosts hosts = reporting(health("web-2", CheckStatus.WARNING));
+        List<CheckResult> both = List.of(health("web-3", CheckStatus.WARNING), health("web-2", CheckStatus.OK));
+
+        assertThat(hosts.afterDrain(List.of(health("web-3", CheckStatus.OK))).problems())
+                .isEmpty();
+        assertThat(hosts.afterDrain(both).problems()).hasSize(1);
+    }
+
+    @Test
+    void theDrainDoesNotExcuseAStoppedApplication() {
+        assertThat(remaining(SHOP_ON_BOTH).afterDrain(List.of()).problems()).hasSize(1);
+    }
+
+    @Test
+    void theDrainDoesNotExcuseSilence() {
+        HostState silent = new HostState("web-2", Optional.of("no route to host"), Set.of(), Optional.empty());
+        RemainingHosts hosts = new RemainingHosts("web", List.of(silent), Map.of()).afterDrain(List.of());
+
+        assertThat(hosts.problems()).flatMap(CheckResult::objectNames).containsExactly(RemainingHosts.SILENT);
+        assertThat(hosts.silent()).containsExactly("web-2");
+    }
+
+    @Test
+    void aHostThatAnswersIsRememberedWithItsApplications() {
+        RemainingHosts hosts = remaining(Map.of(), "shop");
+
+        assertThat(hosts.silent()).isEmpty();
+        assertThat(hosts.allWell().status()).isEqualTo(CheckStatus.OK);
+        assertThat(ApplicationFindings.running(hosts.seenRunning())).isEqualTo(Map.of("shop", Set.of("web-2")));
     }
 }

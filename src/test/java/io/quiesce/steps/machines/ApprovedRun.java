@@ -66,7 +66,7 @@ public final class ApprovedRun {
     public final ControllersInMemory kept = new ControllersInMemory();
     public final FanOut fanOut = new FanOut(Runnable::run, 1);
     public final DrainSettings settings =
-            new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
+            new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ZERO);
     public final Inventory inventory = inventory();
     public final Decisions decisions =
             TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());

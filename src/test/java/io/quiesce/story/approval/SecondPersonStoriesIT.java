@@ -289,7 +289,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         Release shown =
                 Json.read("a release", desk("auditor").get(Routes.ROOT + path).body(), Release.class);
         assertThat(shown.content().files()).extracting(EditedFile::name).containsExactly("hosts-look.bpmn");
-        assertThat(shown.clusters()).containsExactly("hosts", "web");
+        assertThat(shown.clusters()).containsExactlyInAnyOrder("hosts", "web", "grid");
 
         for (Desk refused : List.of(new Desk(port, "edith", "secret"), desk("robot"), desk("admin"), desk("ups"))) {
             assertThat(refused.post(Routes.ROOT + path, new ReleaseRequest("")).status())

@@ -3,7 +3,9 @@ package io.quiesce.story.vxvm;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.remote.hosts.IdentityCode;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.Story;
@@ -39,6 +41,28 @@ class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
 
     VxvmHostStoriesIT() {
         super(ScriptedVxvm::new);
+    }
+
+    @Test
+    void anOpenChangeOfTheOtherNodeIsAWarningForALeaveButNotForARejoin(@Autowired OpenChanges changes) {
+        changes.open("an earlier run", "vx", OpenChange.of("vb-1", OpenChange.DRAWN, "depooled", "depooled"));
+
+        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2"));
+
+        assertThat(leave.checkWarnings()).containsExactly("vb-1 [depooled]", "vx [all hosts]");
+        leave.approve().endsAt("End_NodeHasLeftCleanly");
+        assertThat(start("vxvm-rejoin", Map.of("node", "vb-2")).checkWarnings()).isEmpty();
+    }
+
+    @Test
+    void anOpenChangeThatTheApproverHasNotSeenStopsALeave(@Autowired OpenChanges changes) {
+        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2"));
+        leave.asks("Task_ApprovePlan");
+        changes.open("an earlier run", "vx", OpenChange.of("vb-1", OpenChange.DRAWN, "depooled", "depooled"));
+
+        StoryRun.Question refusal = leave.approve().asks("Task_ResolveFailure");
+
+        assertThat(refusal.shows("failure").path("text").asText()).contains("cannot spare vb-2", "depooled");
     }
 
     @Test

@@ -76,7 +76,8 @@ public final class LeavePlanner {
                 .toList();
         Map<String, String> lines = Applications.lines(
                 cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
-        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of(), lines);
+        List<Finding> findings =
+                hosts.addTo(ofStack, context, answering, List.of(plan.target().node()), lines);
         SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots, earlier);
         ShownPlan shown = plans.keep(
                 context.runId(),

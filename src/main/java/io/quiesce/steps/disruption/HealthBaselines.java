@@ -1,0 +1,41 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.RunValues;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Stores how healthy the other hosts were once the drain of a group had taken effect. Thread-safe. */
+@Component
+final class HealthBaselines {
+
+    private final RunValues values;
+
+    HealthBaselines(RunValues values) {
+        this.values = values;
+    }
+
+    /** Returns none until they are saved. */
+    List<CheckResult> find(String runId, List<String> group) {
+        return values.kept(runId, key(group)).stream()
+                .map(json -> Json.read("the health of a host", json, CheckResult.class))
+                .toList();
+    }
+
+    void save(StepContext context, List<String> group, List<CheckResult> health) {
+        values.keep(
+                context.runId(), key(group), health.stream().map(Json::write).toList());
+        health.stream()
+                .filter(result -> result.status() != CheckStatus.OK)
+                .forEach(result -> context.note("After the drain, only a worse health of %s than this stops the run: %s"
+                        .formatted(result.subject(), result.sentence())));
+    }
+
+    /** No placeholder can have this name. */
+    private static String key(List<String> group) {
+        return "health without " + String.join(",", group);
+    }
+}

@@ -1,0 +1,119 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.RunScope;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reads from a diagram which nodes are out of service together, and whether that is the end of the cluster's work. Pure.
+ *
+ * @param shutdownOfStack the steps of the stack's own shutdown; none if it has no such runbook
+ */
+record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shutdownOfStack) {
+
+    private static final String CLEAN_UP = "cleanUpRun";
+
+    /** Returns the nodes of each disruption, with those that the diagram has powered off before it. */
+    List<List<String>> groups() {
+        return acts.stream()
+                .filter(act -> !disruptedBy(act).isEmpty())
+                .map(this::outAfter)
+                .distinct()
+                .toList();
+    }
+
+    /** A step may have work left on only some nodes of its batch. The others are drained all the same. */
+    List<String> groupOf(List<String> nodes) {
+        return groups().stream()
+                .filter(group -> group.containsAll(nodes))
+                .min(Comparator.comparing(List::size))
+                .orElse(nodes);
+    }
+
+    /** Returns the nodes on which a change may drain the group: its own, and for example a load balancer. */
+    Set<String> drainedThrough(List<String> group) {
+        Set<String> nodes = new LinkedHashSet<>(group);
+        acts.stream()
+                .filter(act -> !Collections.disjoint(disruptedBy(act), group))
+                .forEach(act -> nodes.addAll(nodesOf(act)));
+        return nodes;
+    }
+
+    /** Whether a disruption belongs to the end of the whole cluster's work, which has preconditions of its own. */
+    boolean isWholeShutdown(Collection<String> group) {
+        if (scope.lease().settings().containsKey(NodeSelector.NODE)) {
+            return false;
+        }
+        if (group.containsAll(scope.remainingNodes(NodeSelector.ALL))) {
+            return true;
+        }
+        return !DrawnDisruption.reboots(acts)
+                && acts.stream().noneMatch(DrawnDisruption::isMarked)
+                && !powersOffOnlySome();
+    }
+
+    private boolean powersOffOnlySome() {
+        if (powerOffs(acts).findAny().isEmpty()
+                || scope.lease().runbook().equals(scope.cluster().stack().shutdownRunbook())) {
+            return false;
+        }
+        List<DrawnAct> shutdown = shutdownOfStack.get();
+        List<String> servers = serversOf(shutdown);
+        // the steps of a stack in Java take their nodes from a plan for the whole cluster
+        return Collections.disjoint(javaSteps(acts), javaSteps(shutdown))
+                && powerOffs(acts).noneMatch(act -> outAfter(act).containsAll(servers));
+    }
+
+    /** A shutdown may leave clients on, and a copy from an earlier release lacks the optional roles. */
+    private List<String> serversOf(List<DrawnAct> shutdown) {
+        List<String> servers = powerOffs(shutdown)
+                .flatMap(act -> scope.remainingNodes(NodeSelector.withoutOptional(act.input("nodes"))).stream())
+                .toList();
+        return servers.isEmpty() ? scope.remainingNodes(NodeSelector.ALL) : servers;
+    }
+
+    /** An earlier step counts only if each run that reaches this one has passed it. */
+    private List<String> outAfter(DrawnAct act) {
+        Set<String> out = new LinkedHashSet<>();
+        for (DrawnAct earlier : acts.subList(0, acts.indexOf(act))) {
+            if (act.placement().when().containsAll(earlier.placement().when())) {
+                if (earlier.bean().equals(SharedSteps.SHUT_DOWN_HOSTS)) {
+                    out.addAll(nodesOf(earlier));
+                } else if (earlier.bean().equals(SharedSteps.SWITCH_ON_HOSTS)) {
+                    nodesOf(earlier).forEach(out::remove);
+                }
+            }
+        }
+        out.addAll(disruptedBy(act));
+        return List.copyOf(out);
+    }
+
+    private List<String> disruptedBy(DrawnAct act) {
+        return DrawnDisruption.selectorOf(act).map(scope::remainingNodes).orElse(List.of());
+    }
+
+    private List<String> nodesOf(DrawnAct act) {
+        return scope.remainingNodes(act.input("nodes"));
+    }
+
+    private static Stream<DrawnAct> powerOffs(List<DrawnAct> steps) {
+        return steps.stream().filter(act -> act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS));
+    }
+
+    private static List<String> javaSteps(List<DrawnAct> steps) {
+        return steps.stream()
+                .map(DrawnAct::bean)
+                .filter(bean -> !SharedSteps.isDrawnStep(bean) && !bean.equals(CLEAN_UP))
+                .toList();
+    }
+}
