@@ -73,7 +73,7 @@ public final class ArakoonCensus {
 
     private List<ArakoonCluster> clusters() {
         Framework framework = Framework.merge(facts.values());
-        Set<String> onEveryMaster = masters.isEmpty() || framework.isKnown() ? Set.of() : frameworkClusters();
+        Set<String> onEveryMaster = framework.isKnown() ? Set.of() : frameworkClusters();
         Set<String> names = new TreeSet<>(onEveryMaster);
         names.addAll(framework.clusters().keySet());
         facts.values().forEach(node -> names.addAll(node.arakoonClusters()));
