@@ -101,4 +101,31 @@ class RecordedCheckTest {
                         .findings())
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"id, 0", "other, 1"})
+    void checksWithoutACommandAreToldApartByTheirIds(String id, int obstacles) {
+        RecordedCheck approved = check(CheckOrder.WITHOUT_COMMAND, "n1", WARNING, "a");
+        RecordedCheck now = new RecordedCheck(id, "Disks", approved.order(), "", Instant.EPOCH, approved.results());
+
+        assertThat(now.obstacles(List.of(approved))).hasSize(obstacles);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OK, BLOCKS, OK", "CRITICAL, BLOCKS, CRITICAL", "CRITICAL, NEEDS_CONSENT, WARNING"})
+    void onlyABlockMakesTheStateCritical(CheckStatus status, FindingSeverity worst, CheckStatus state) {
+        assertThat(check(order("disks", false, worst), "n1", status, "")
+                        .asState()
+                        .results())
+                .extracting(CheckResult::status)
+                .containsExactly(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"may-stop.sh, true", "stop.sh, false"})
+    void aScriptIsKnownByItsWholeFileName(String script, boolean runs) {
+        RecordedCheck check = check(order("scripts/web/may-stop.sh n1", false, BLOCKS), "n1", WARNING, "");
+
+        assertThat(check.runsAnyOf(List.of(script))).isEqualTo(runs);
+    }
 }

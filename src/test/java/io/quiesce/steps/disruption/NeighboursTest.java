@@ -44,4 +44,10 @@ class NeighboursTest {
 
         assertThat(neighbours.doneBefore(List.of("h2"))).containsExactly("h51", "h50", "h1");
     }
+
+    @Test
+    void aHostThatGoesAgainDoesNotVouchForItself() {
+        assertThat(new Neighbours(hosts(2), Set.of("h1", "h2"), Set.of()).around(List.of("h2")))
+                .containsExactly("h1");
+    }
 }

@@ -97,6 +97,20 @@ public final class PlanFixtures {
                 Map.of());
     }
 
+    public static DrawnAct withProperties(DrawnAct act, Map<String, String> properties) {
+        return new DrawnAct(
+                act.process(),
+                act.path(),
+                act.name(),
+                act.step(),
+                act.inputs(),
+                act.placement(),
+                act.stage(),
+                act.after(),
+                act.scripts(),
+                properties);
+    }
+
     public static RunScope whole(Cluster cluster) {
         return scope(cluster, Map.of());
     }

@@ -41,6 +41,7 @@ class SightingTest {
         assertThat(seen(NO_ROUTE).isDown()).isTrue();
         assertThat(seen(CLOSED).state()).isEqualTo("down");
         assertThat(seen(CLOSED).bothSides()).isEmpty();
+        assertThat(seen(CLOSED, new Off()).bothSides()).isPresent();
     }
 
     @Test

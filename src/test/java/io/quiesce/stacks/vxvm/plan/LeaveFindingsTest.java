@@ -456,11 +456,11 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         }
 
         @ParameterizedTest
-        @ValueSource(strings = {"DETACHED", "DISABLED"})
-        void asksWhenAVolumeCannotBeUsed(String state) {
-            cvm.node("vx4").volumes = List.of(volume("dg1/vol2", false, state, "ACTIVE", VolumeLog.NONE));
+        @CsvSource({"DETACHED, ACTIVE", "DISABLED, ACTIVE", "DETACHED, DETACH"})
+        void asksWhenAVolumeCannotBeUsed(String kernelState, String state) {
+            cvm.node("vx4").volumes = List.of(volume("dg1/vol2", false, kernelState, state, VolumeLog.NONE));
 
-            assertOnlyAsks("dg1/vol2", CvmCode.VOLUME_UNUSABLE, state);
+            assertOnlyAsks("dg1/vol2", CvmCode.VOLUME_UNUSABLE, kernelState);
         }
     }
 
@@ -493,6 +493,15 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             Stream.of("vx2", "vx3", "vx4").forEach(name -> cvm.node(name).configdIsDisabled());
 
             assertBlocks("vx1", LeaveCode.NO_SUCCESSOR);
+        }
+
+        @Test
+        void aDisabledVxconfigdIsNoContradiction() {
+            cvm.node("vx1").configdIsDisabled();
+
+            assertThat(graver())
+                    .contains(blocks("vx1", CvmCode.CONFIGD_DISABLED))
+                    .doesNotContain(blocks("vx1", LeaveCode.MASTER_UNCLEAR));
         }
 
         @Test

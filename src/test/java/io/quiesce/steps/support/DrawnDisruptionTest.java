@@ -1,0 +1,62 @@
+package io.quiesce.steps.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.steps.planning.PlanFixtures;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DrawnDisruptionTest {
+
+    private static final DrawnAct STOP_AGAIN = act("Again", "stopAgain");
+
+    private static DrawnAct act(String name, String bean) {
+        return PlanFixtures.act(name, bean, Map.of());
+    }
+
+    private static DrawnAct repeated(String name, String bean) {
+        return PlanFixtures.withProperties(act(name, bean), Map.of("repeatAfterPatch", "true"));
+    }
+
+    private static DrawnAct at(Placement placement, String name, String bean) {
+        return PlanFixtures.act(name, bean, Map.of(), placement, ScriptFiles.NONE);
+    }
+
+    @Test
+    void theLastMarkedChangeBeforeTheStepIsRepeated() {
+        DrawnAct drain = repeated("Drain", "actByCommand");
+        List<DrawnAct> acts = List.of(
+                repeated("Earlier", "actByCommand"),
+                drain,
+                act("Unmarked", "actByCommand"),
+                repeated("Check", "runCheck"),
+                repeated("Patch", "patchHosts"),
+                STOP_AGAIN,
+                repeated("Later", "actByCommand"));
+
+        assertThat(DrawnDisruption.repeatedBy(STOP_AGAIN.path(), acts)).contains(drain);
+    }
+
+    @Test
+    void aChangeIsProvedByTheWaitsThatAlwaysComeBeforeTheNextOne() {
+        Placement branch = new Placement(List.of("rack a"), List.of(), List.of(), false, false);
+        Placement failure = new Placement(List.of(), List.of(), List.of(), true, true);
+        DrawnAct drain = act("Drain", "actByCommand");
+        DrawnAct drained = act("Drained", "sampleCommand");
+        List<DrawnAct> acts = List.of(
+                act("Earlier", "sampleCommand"),
+                drain,
+                at(failure, "Undo", "actByCommand"),
+                at(branch, "Sometimes", "sampleCommand"),
+                act("Check", "runCheck"),
+                drained,
+                act("Patch", "patchHosts"),
+                act("Later", "sampleCommand"));
+
+        assertThat(DrawnDisruption.waitsAfter(drain, acts)).containsExactly(drained);
+    }
+}
