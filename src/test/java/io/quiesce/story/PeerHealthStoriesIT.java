@@ -95,6 +95,8 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
     })
     void aHealthyClusterRollsWithoutAQuestion(int size, String batchBy, boolean patch, int lagSeconds) {
         hosts.lag = Duration.ofSeconds(lagSeconds);
+        // a patch takes longer than the lag
+        hosts.during("install-updates", () -> hosts.drainedAt.replaceAll((node, at) -> Instant.EPOCH));
         List<String> used = hosts.nodes().subList(0, size);
         String unused = String.join(",", hosts.nodes().subList(size, 5));
 
@@ -105,21 +107,37 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
         assertThat(hosts.changes("reboot")).containsExactlyInAnyOrderElementsOf(used);
     }
 
-    @Test
-    void aHostOfTheBatchThatNeedsNoRebootIsNotMissed() {
-        hosts.on("count-members", (node, line) -> ScriptedCluster.prints("OK"));
+    /** The health line is purely local, and only g-1 needs its reboot. */
+    private StoryRun patchOfRackA() {
+        hosts.on(
+                "count-members",
+                (node, line) -> new Exited(
+                        hosts.runs(node) && !hosts.has(node, Fault.UNHEALTHY) ? 0 : 2,
+                        Output.of("Local member\n"),
+                        Output.EMPTY));
         hosts.on(
                 "needs-reboot",
                 (node, line) -> ScriptedCluster.exits(
                         node.equals("g-1") && hosts.changes("reboot").isEmpty() ? 0 : 1, ""));
+        Map<String, Object> options =
+                Map.of("onlyNodes", "g-1,g-2", "batchBy", "rack", "patch", true, "onlyIfNeeded", true);
+        return start("hosts-rolling-reboot", options).approve();
+    }
 
-        start(
-                        "hosts-rolling-reboot",
-                        Map.of("onlyNodes", "g-1,g-2", "batchBy", "rack", "patch", true, "onlyIfNeeded", true))
-                .approve()
-                .endsAt(DONE);
+    @Test
+    void aHostOfTheBatchThatNeedsNoRebootIsNotMissed() {
+        patchOfRackA().endsAt(DONE);
 
         assertThat(hosts.changes("reboot")).containsExactly("g-1");
+    }
+
+    @Test
+    void theRestOfABatchStopsForAPeerThatFellSickDuringThePatch() {
+        hosts.during("install-updates", () -> hosts.fault("g-3", Fault.UNHEALTHY));
+
+        child(patchOfRackA(), "rack a").failsAt("Task_RebootHosts", "g-1").because(CANNOT_SPARE);
+
+        assertThat(hosts.changes("reboot")).isEmpty();
     }
 
     @Test
