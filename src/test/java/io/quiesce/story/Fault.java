@@ -76,6 +76,8 @@ public enum Fault {
     TEST_FILE_STAYS,
     /** The node's volumedriver came up before the backend. Its volume stays stopped until it is restarted. */
     STOPPED_VOLUME,
+    /** The volumedriver of the node does not list its vPool. */
+    VPOOL_NOT_LISTED,
     RABBITMQCTL_HANGS,
     /** RabbitMQ is older than 3.4. */
     NO_FORCE_BOOT,

@@ -384,6 +384,19 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     // Volumes, as volumes.py reports them
 
     private CommandResult volumes(String node, String phase, String line) {
+        if (has(node, Fault.VPOOL_NOT_LISTED)) {
+            return prints(
+                    Json.write(Map.of(
+                            "vpool",
+                            "vpool1",
+                            "pool",
+                            "volumedriver-down",
+                            "exc",
+                            "Silence",
+                            "msg",
+                            "no answer within 30.0 s")),
+                    Json.write(Map.of("end", 1)));
+        }
         JsonNode request = Json.readTree("a request", line.substring(line.indexOf('{'), line.lastIndexOf('}') + 1));
         List<String> lines = new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read"))));
         for (String owner : volumeOwners) {

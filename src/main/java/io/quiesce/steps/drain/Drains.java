@@ -73,13 +73,20 @@ public final class Drains {
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
     public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        return sampled(context, drain, unit, rows, 0);
+        return sampled(context, drain, unit, rows, 0, false);
     }
 
-    /** @param planned how many things the plan has counted; some may be done before the first sample */
-    public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows, long planned) {
+    /**
+     * @param planned how many things the plan has counted; some may be done before the first sample
+     * @param isHopeless whether waiting cannot help. The drain is then stuck at once, unless a person chose to wait
+     */
+    public Outcome sampled(
+            StepContext context, String drain, String unit, List<DrainRow> rows, long planned, boolean isHopeless) {
         list(context, drain, rows, DrainRow::key);
         DrainProgress progress = progress(context, keep(context, drain, unit, rows.size(), planned, rows, ""));
+        if (isHopeless && rebasedNow(context).allMatch(String::isBlank)) {
+            progress = new DrainProgress(progress.samples(), progress.rebased(), Duration.ZERO);
+        }
         return outcome(drain, "", progress, byAmount(progress), rows);
     }
 

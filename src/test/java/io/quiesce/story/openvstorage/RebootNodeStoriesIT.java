@@ -303,6 +303,20 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void twoPeopleMayRebootANodeWithAHaltedVolume() {
+        hosts.fault("ovs-m1", Fault.HALTED_VOLUME);
+        StoryRun run = reboot("ovs-m1");
+
+        run.approve().failsAt("Task_BeginFlush", "vpool1/ovs-m1").answer("skip");
+        run.asks("Task_DecideLongFlush");
+        assertThat(hosts.changes("reboot")).isEmpty();
+        run.force("Task_DecideLongFlush", "proceed");
+
+        run.passes(REBOOT);
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-m1");
+    }
+
+    @Test
     void aNodeWhoseFlushWasSkippedIsNotRebooted() {
         StoryRun run = reboot("ovs-e2");
         run.asks("Task_ApprovePlan");

@@ -257,14 +257,16 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
-    void asksAboutAHaltedVolumeAndGoesOnWithoutItIfAPersonSkipsIt() {
+    void goesOnWithoutAHaltedVolumeOnlyIfTwoPeopleSaySo() {
         hosts.fault("ovs-m1", Fault.HALTED_VOLUME);
         StoryRun run = start(SHUTDOWN);
         assertThat(run.asks("Task_ApprovePlan").shows("planView").toString()).contains("needs consent", "halted");
 
         StoryRun.Question failure = run.approve().failsAt("Task_BeginFlush", "vpool1/ovs-m1");
-        assertThat(hosts.off()).isEmpty();
         failure.answer("skip");
+        assertThat(run.asks(LONG_FLUSH).shows("drain").toString()).contains("vpool1/ovs-m1", "halted");
+        assertThat(hosts.off()).isEmpty();
+        run.force(LONG_FLUSH, "proceed");
 
         run.endsAt(IS_OFF);
         assertThat(run.ending()).contains("1 volume");

@@ -10,14 +10,67 @@ import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Data that a shutdown of Open vStorage left on a node is followed until it is in the backend. */
 class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
     UnflushedDataStoriesIT() {
         super(ScriptedOpenVStorage::new);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HALTED_VOLUME, vpool1/ovs-e2", "STOPPED_VOLUME, vpool1/ovs-e2", "VPOOL_NOT_LISTED, vpool1"})
+    void aSkipGivesUpNoWritesOfANodeThatAnswers(Fault fault, String skipped) {
+        StoryRun run = start("open-vstorage-shutdown");
+        run.asks("Task_ApprovePlan");
+        (fault == Fault.VPOOL_NOT_LISTED ? ScriptedOpenVStorage.STORAGE_NODES : List.of("ovs-e2"))
+                .forEach(node -> hosts.fault(node, fault));
+
+        run.approve().failsAt("Task_BeginFlush", skipped).answer("skip");
+        for (int poll = 0; poll < 5; poll++) {
+            time.pass(Duration.ofSeconds(2));
+        }
+
+        assertThat(run.questions()).containsExactly("Task_DecideLongFlush");
+        run.asks("Task_DecideLongFlush").answer("wait");
+        time.pass(Duration.ofSeconds(10));
+        assertThat(run.questions()).isEmpty();
+        assertThat(hosts.off()).isEmpty();
+
+        run.force("Task_DecideLongFlush", "proceed");
+        run.endsAt("End_EnvironmentIsOff");
+        assertThat(cautions.of(run.id()))
+                .extracting(Caution::node)
+                .contains("ovs-e2")
+                .doesNotContain("");
+    }
+
+    @Test
+    void aSkippedVolumeThatHasRecoveredTakesPartInBothFlushes() {
+        hosts.fault("ovs-e1", Fault.HALTED_VOLUME);
+        StoryRun run =
+                start("open-vstorage-shutdown", Map.of("drainLimit", "PT1M")).approve();
+        StoryRun.Question failure = run.failsAt("Task_BeginFlush", "vpool1/ovs-e1");
+        hosts.fix("ovs-e1", Fault.HALTED_VOLUME);
+        hosts.startWorkload("web01");
+        failure.answer("skip");
+        failure = run.failsAt("Task_PowerOffNodes");
+        hosts.fault("ovs-e1", Fault.FROZEN_FLUSH);
+
+        failure.answer("retry");
+
+        failure = run.failsAt("Task_PowerOffNodes");
+        assertThat(hosts.off()).isEmpty();
+        hosts.fix("ovs-e1", Fault.FROZEN_FLUSH);
+        failure.answer("retry");
+        run.endsAt("End_EnvironmentIsOff");
+        assertThat(hosts.writes.isUnflushed("ovs-e1")).isFalse();
     }
 
     @Test

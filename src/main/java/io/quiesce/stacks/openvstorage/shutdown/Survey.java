@@ -178,7 +178,7 @@ public record Survey(
     /** Returns only the volumes that this node reports as its own. */
     public VolumeSample ownVolumes(Target target) {
         Reading<VolumeReport> reading = volumes.get(target);
-        return Flush.ownOnly(reading == null ? Map.of() : Map.of(target, reading));
+        return Flush.ownOnly(reading == null ? Map.of() : Map.of(target, reading), volume -> false);
     }
 
     /** Returns the display names of the volumes, by {@code Volume.key()}. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 
 /** Decides about a flush: whom to ask for which vPool, who owns which volume, what is left. Pure functions. */
 public final class Flush {
@@ -70,11 +71,16 @@ public final class Flush {
         return vpools;
     }
 
-    /** Like {@link #sample}, but leaves out volumes that none of these nodes owns. Their owners were not asked. */
-    public static VolumeSample ownOnly(Map<Target, Reading<VolumeReport>> readings) {
+    /**
+     * Like {@link #sample}, but leaves out volumes that none of these nodes owns. Their owners were not asked.
+     *
+     * @param isOwn accepts the volumes that count although no node claims them
+     */
+    public static VolumeSample ownOnly(Map<Target, Reading<VolumeReport>> readings, Predicate<Volume> isOwn) {
         VolumeSample all = sample(readings);
-        List<Volume> owned =
-                all.volumes().stream().filter(volume -> volume.state().local()).toList();
+        List<Volume> owned = all.volumes().stream()
+                .filter(volume -> volume.state().local() || isOwn.test(volume))
+                .toList();
         return new VolumeSample(owned, all.holders(), all.faults(), all.silentPools(), all.notRead());
     }
 

@@ -36,7 +36,8 @@ final class FlushSentences {
         return Failure.of(
                         VPOOL_NOT_LISTED, step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
                 .withObjects(List.copyOf(vpools))
-                .skippedBy("Nothing of these vPools is flushed, whatever they hold.");
+                .skippedBy(
+                        "The flush goes on with the other vPools. Then two people must agree to leave these vPools unflushed.");
     }
 
     static Failure stuck(String step, FlushAnswers answers, List<Volume> volumes) {
@@ -45,7 +46,8 @@ final class FlushSentences {
         return Failure.of(VOLUMES_STUCK, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy(
-                        "These volumes are not flushed. What was written to them last stays on the node that owned them.");
+                        "The flush goes on with the other volumes. What was written to these last stays on the node that owned them. "
+                                + "If that node still answers, two people must agree before it goes down.");
     }
 
     static Failure undeleted(String step, FlushAnswers answers, List<Volume> volumes) {

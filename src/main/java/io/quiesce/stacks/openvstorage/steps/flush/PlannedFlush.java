@@ -11,6 +11,7 @@ import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +42,23 @@ public final class PlannedFlush {
                 : fanOut.over(
                         pools.keySet(),
                         target -> Reading.readable(() -> request.apply(target, pools.getOrDefault(target, List.of()))));
-        return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
+        return plan.ofOneServer()
+                ? Flush.ownOnly(readings, volume -> isStillOwn(plan, volume))
+                : Flush.sample(readings);
+    }
+
+    /** A server that hangs, or has stopped a volume, no longer reports that volume as its own. */
+    private static boolean isStillOwn(ShutdownPlan plan, Volume volume) {
+        return volume.state() != VolumeState.UNOWNED
+                && (isPlanned(plan, volume)
+                        || plan.notFlushed().stream()
+                                .anyMatch(stuck -> stuck.volume().equals(volume.key())));
+    }
+
+    private static boolean isPlanned(ShutdownPlan plan, Volume volume) {
+        return plan.pools().stream()
+                .anyMatch(pool ->
+                        pool.vpool().equals(volume.vpool()) && pool.volumes().contains(volume.id()));
     }
 
     public static Stream<String> volumeKeys(PoolToFlush pool) {
@@ -72,7 +89,7 @@ public final class PlannedFlush {
 
     /**
      * Returns the volumes that are not known to be flushed. They include the volumes that a silent node owned when the
-     * plan was made, unless another node has taken them over.
+     * plan was made, unless another node has taken them over. A vPool that no node can list is one row.
      */
     static List<DrainRow> rows(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut) {
         Map<String, DrainRow> unknown = new TreeMap<>();
@@ -90,7 +107,43 @@ public final class PlannedFlush {
             }
         }
         rows.addAll(unknown.values());
+        for (String vpool : new TreeSet<>(sample.silentPools())) {
+            String nodes = String.join(", ", failingToList(sample, vpool));
+            rows.add(row(plan, vpool, nodes, "the whole vPool: no node can list its volumes", OptionalLong.empty()));
+        }
         return rows;
+    }
+
+    private static List<String> failingToList(VolumeSample sample, String vpool) {
+        return sample.faults().entrySet().stream()
+                .filter(node ->
+                        node.getValue().stream().anyMatch(fault -> fault.vpool().equals(vpool)))
+                .map(node -> node.getKey().node())
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the part of {@code leftOut} that the drain does not wait for. One person can skip the volumes of a dead
+     * node. Those of a node that answers stay in the drain, where it takes two people to give them up.
+     *
+     * @param isNodeMissing whether the plan lacks a storage node, which may own the volumes that nobody claims
+     */
+    static Set<String> excused(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, boolean isNodeMissing) {
+        boolean haveAllAnswered =
+                (plan.ofOneServer() || !isNodeMissing) && sample.notRead().isEmpty();
+        Set<String> ofSilentNodes = ofSilentNodes(plan, sample).keySet();
+        Set<String> excused = new TreeSet<>(leftOut);
+        sample.unflushedVolumes(ofSilentNodes).stream()
+                .filter(volume -> haveAllAnswered
+                        || volume.state().local()
+                        || volume.state() == VolumeState.UNREACHABLE
+                        || isPlanned(plan, volume)
+                        || !failingToList(sample, volume.vpool()).isEmpty())
+                .map(Volume::key)
+                .forEach(excused::remove);
+        excused.addAll(plan.leftOut());
+        return excused;
     }
 
     private static DrainRow row(ShutdownPlan plan, String volume, String node, String state, OptionalLong bytes) {

@@ -78,6 +78,8 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 flush.isPresent()
                         ? rest.stream().map(DrainRow::what).toList()
                         : volumes().toList());
+        // the row of a skipped vPool stands for its volumes
+        plan.pools().forEach(pool -> named.remove(pool.vpool()));
         plan.pools().stream()
                 .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
                 .flatMap(PlannedFlush::volumeKeys)

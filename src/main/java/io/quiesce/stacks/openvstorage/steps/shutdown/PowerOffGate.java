@@ -60,6 +60,9 @@ public final class PowerOffGate {
     PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
         ShutdownRecord record = records.of(runId);
         Set<String> leftOut = new TreeSet<>(record.leftOut());
+        // a skip excuses only nodes: a volume or a vPool needs the consent of two people
+        leftOut.removeIf(name -> name.contains("/"));
+        plan.pools().forEach(pool -> leftOut.remove(pool.vpool()));
         leftOut.addAll(decisions.skipped(runId, GuestsOfPlan.STEPS));
         leftOut.addAll(decisions.skipped(runId, SHUTTING_DOWN));
         leftOut.addAll(plan.leftOut());

@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlannedFlushTest {
 
@@ -133,6 +135,44 @@ class PlannedFlushTest {
 
         assertThat(PlannedFlush.leftOut(PLAN, sample, List.of("e2"))).containsExactly("e2", "vp1/d");
         assertThat(PlannedFlush.leftOut(PLAN, sample, List.of("vp1/a"))).containsExactly("vp1/a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a, OWNER_DOWN, true, false",
+        "unplanned, HALTED, true, false",
+        "unplanned, PENDING, true, false",
+        "unplanned, UNREACHABLE, true, false",
+        "unplanned, UNOWNED, false, false",
+        "unplanned, UNOWNED, true, true",
+        "unplanned, OWNER_DOWN, true, true"
+    })
+    void aSkipExcusesOnlyAVolumeThatAMissingNodeMayOwn(
+            String id, VolumeState state, boolean isNodeMissing, boolean isExcused) {
+        VolumeSample sample = new VolumeSample(List.of(volume(id, state)), Map.of(), Map.of(), Set.of(), Map.of());
+
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/" + id), isNodeMissing))
+                .hasSize(isExcused ? 1 : 0);
+    }
+
+    @Test
+    void aSkipExcusesTheVolumesOfASilentNode() {
+        VolumeSample sample = sample(Map.of(), volume("c", VolumeState.OWNER_DOWN));
+
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/c"), false)).containsExactly("vp1/c");
+    }
+
+    @Test
+    void aVolumeThatOneServerHasStoppedSinceThePlanStaysInItsFlush() {
+        ShutdownPlan plan = plan("e1", PLAN.pools().subList(0, 1), Map.of());
+        VolumeReport report = seen(
+                volume("a", VolumeState.UNREACHABLE),
+                volume("b", VolumeState.NOT_LOCAL),
+                volume("c", VolumeState.UNREACHABLE));
+
+        VolumeSample sample = PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+
+        assertThat(sample.volumes()).extracting(Volume::id).containsExactly("a");
     }
 
     /** The owner may go down between the flush and the deletion. */
