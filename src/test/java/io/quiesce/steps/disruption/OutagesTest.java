@@ -39,18 +39,7 @@ class OutagesTest {
     }
 
     private static DrawnAct command(String nodes, String disrupts) {
-        DrawnAct act = act("runCommand", nodes);
-        return new DrawnAct(
-                act.process(),
-                act.path(),
-                act.name(),
-                act.step(),
-                act.inputs(),
-                act.placement(),
-                act.stage(),
-                act.after(),
-                act.scripts(),
-                Map.of("disrupts", disrupts));
+        return PlanFixtures.withProperties(act("runCommand", nodes), Map.of("disrupts", disrupts));
     }
 
     private Outages outages(DrawnAct... acts) {
