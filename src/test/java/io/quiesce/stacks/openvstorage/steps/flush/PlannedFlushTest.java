@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
+import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
@@ -43,9 +45,19 @@ class PlannedFlushTest {
         return plan("", pools, disks);
     }
 
-    private static ShutdownPlan plan(String server, List<PoolToFlush> pools, Map<String, String> disks) {
+    private static ShutdownPlan plan(
+            String server, List<PoolToFlush> pools, Map<String, String> disks, ShutdownPlan.Unflushed... stuck) {
         return new ShutdownPlan(
-                "ovs", server, List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks,
+                "ovs",
+                server,
+                List.of(),
+                pools,
+                List.of(stuck),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                disks,
                 List.of());
     }
 
@@ -173,6 +185,51 @@ class PlannedFlushTest {
         VolumeSample sample = PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
 
         assertThat(sample.volumes()).extracting(Volume::id).containsExactly("a");
+    }
+
+    @Test
+    void aVolumeThatWasStuckInThePlanStaysInTheFlushOfItsServer() {
+        ShutdownPlan plan =
+                plan("e1", PLAN.pools().subList(0, 1), Map.of(), new ShutdownPlan.Unflushed("vp1/h", "halted"));
+        VolumeReport report =
+                seen(volume("h", VolumeState.UNREACHABLE), Fixtures.volume("vp2", "a", "", VolumeState.UNREACHABLE));
+
+        VolumeSample sample = PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+
+        assertThat(sample.volumes()).extracting(Volume::key).containsExactly("vp1/h");
+    }
+
+    @Test
+    void aSilentNodeMayOwnAnUnplannedVolumeButAMissingOneOwnsNoneOfASingleServer() {
+        Volume unplanned = volume("x", VolumeState.OWNER_DOWN);
+        VolumeSample answered = Flush.sample(Map.of(Fixtures.at("e1"), read(seen(unplanned))));
+
+        assertThat(PlannedFlush.excused(PLAN, sample(Map.of(), unplanned), Set.of("vp1/x"), false))
+                .containsExactly("vp1/x");
+        assertThat(PlannedFlush.excused(plan("e1", List.of(), Map.of()), answered, Set.of("vp1/x"), true))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vp1, 0", "vp2, 1"})
+    void noSkipExcusesAVolumeWhoseVPoolALiveNodeCannotList(String unlisted, int excused) {
+        VolumeSample sample = Flush.sample(Map.of(
+                Fixtures.at("e1"),
+                read(seen(volume("x", VolumeState.OWNER_DOWN))),
+                Fixtures.at("e2"),
+                read(Fixtures.fault(unlisted, VolumeState.VOLUMEDRIVER_DOWN))));
+
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/x"), true)).hasSize(excused);
+    }
+
+    @Test
+    void aVPoolThatNoNodeCanListIsOneRow() {
+        VolumeSample sample =
+                Flush.sample(Map.of(Fixtures.at("e1"), read(Fixtures.fault("vp1", VolumeState.VOLUMEDRIVER_DOWN))));
+
+        assertThat(PlannedFlush.rows(PLAN, sample, Set.of()))
+                .extracting(DrainRow::what, DrainRow::node)
+                .containsExactly(tuple("vp1", "e1"));
     }
 
     /** The owner may go down between the flush and the deletion. */
