@@ -2,6 +2,8 @@ package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
@@ -12,6 +14,7 @@ import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
@@ -27,18 +30,21 @@ public final class HaltAgain {
     private final StoppedApplications stopped;
     private final MayStop mayStop;
     private final HostByHost hostByHost;
+    private final Decisions decisions;
 
     HaltAgain(
             RunValues records,
             ApplicationRounds rounds,
             StoppedApplications stopped,
             MayStop mayStop,
-            HostByHost hostByHost) {
+            HostByHost hostByHost,
+            Decisions decisions) {
         this.stopped = stopped;
         this.records = records;
         this.rounds = rounds;
         this.mayStop = mayStop;
         this.hostByHost = hostByHost;
+        this.decisions = decisions;
     }
 
     /**
@@ -96,6 +102,20 @@ public final class HaltAgain {
             }
         }
         rounds.endWait(context);
+        recordSkipped(context, going);
         return Optional.empty();
+    }
+
+    /** Where a person has skipped the halt, the applications stop with their host. They must be started again too. */
+    private void recordSkipped(StepContext context, List<Target> going) {
+        Set<String> skipped = decisions.skipped(context.runId(), Set.of(SharedSteps.HALT_APPLICATIONS));
+        List<Target> targets =
+                going.stream().filter(target -> skipped.contains(target.node())).toList();
+        for (Application application : RunScope.of(context).remainingApplications()) {
+            Round round = rounds.probe(context, Verb.HALT, application, targets);
+            if (!round.where(State.DUE).isEmpty()) {
+                stopped.beforeHalt(context, application, round.where(State.DUE), round.where(State.DONE));
+            }
+        }
     }
 }

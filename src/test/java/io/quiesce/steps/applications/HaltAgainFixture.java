@@ -15,6 +15,11 @@ public final class HaltAgainFixture {
         StepTries tries = new StepTries("halt", new ScriptedCommandRunner());
         ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings, run.waits);
         return new HaltAgain(
-                run.records, rounds, new StoppedApplications(tries.openChanges()), new SpareNodes(), context -> false);
+                run.records,
+                rounds,
+                new StoppedApplications(tries.openChanges()),
+                new SpareNodes(),
+                context -> false,
+                run.decisions);
     }
 }
