@@ -33,8 +33,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Compare with before",
         text = "Checks every node of the approved plan once more and compares what runs with what "
-                + "ran before the shutdown. Without a record of the shutdown nothing differs, and the "
-                + "sentence says so. If the plan names unflushed data, the step verifies with a temporary "
+                + "ran before the shutdown. Without a record of the shutdown it checks only that the nodes "
+                + "answer. If the plan names unflushed data, the step verifies with a temporary "
                 + "snapshot that it has reached the backend.",
         sets = {
             @Described.Sets(name = "differs", text = "true if something is not as it was"),
@@ -72,10 +72,13 @@ final class CompareWithBefore implements Step {
                         where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
         differences.addAll(lostLogs.find(context, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
-        if (!record.services().isEmpty()) {
-            NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
-            differences.addAll(Comparison.of(before(plan, record), now.facts(), now.machines()));
-        } else if (differences.isEmpty()) {
+        boolean hasRecord = !record.services().isEmpty();
+        NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
+        // without a record every node that answers would be new, but a silent one is still missing
+        Comparison.of(before(plan, record), now.facts(), now.machines()).stream()
+                .filter(difference -> hasRecord || !difference.isMore())
+                .forEach(differences::add);
+        if (!hasRecord && differences.isEmpty()) {
             return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
         }
         Optional<Instant> shutdown =
