@@ -9,6 +9,7 @@ import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
@@ -32,13 +33,16 @@ class GuestsOfPlanTest {
     void onlyASkipAtAStepForGuestsExemptsTheGuestsOfANode(String skippedStep, boolean isAsked) {
         Decisions decisions =
                 TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-        AnsweredTask task = new AnsweredTask("run", "run", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        AnsweredTask task =
+                new AnsweredTask("run of ovs", "run of ovs", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
         DecisionScope scope = new DecisionScope(skippedStep, Set.of("e1"));
         decisions.record(new Answer(task, "olga", "skip", "", "{}", scope, Optional.empty()));
         List<NodeToPowerOff> extras = List.of(new NodeToPowerOff("e1", "id"));
         ShutdownPlan plan = new ShutdownPlan(
                 "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
                 List.of());
+        ControllersInMemory database = new ControllersInMemory();
+        database.hold("ovs");
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
@@ -46,7 +50,7 @@ class GuestsOfPlanTest {
                 .read(
                         plan,
                         new StepContext(
-                                "run",
+                                "run of ovs",
                                 "work",
                                 "Task_Stop",
                                 "olga",
@@ -54,7 +58,7 @@ class GuestsOfPlanTest {
                                 0,
                                 Instant.EPOCH,
                                 hosts,
-                                ServicesForSteps.BARE));
+                                ServicesForSteps.of(database.leases(), null, null, Clock.systemUTC())));
 
         assertThat(!hosts.lines("e1").isEmpty()).isEqualTo(isAsked);
     }
