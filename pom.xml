@@ -766,7 +766,7 @@
         <excluded.tags/>
         <it.forks>2</it.forks>
         <!-- these JVMs live long enough to profit from the optimising compiler -->
-        <argLine>-Dsimulation.jvms=2 ${test.jvm}</argLine>
+        <argLine>"-Dsimulation.shared=target/simulation/${maven.build.timestamp}" ${test.jvm}</argLine>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
         <notices.skip>true</notices.skip>
         <format.skip>true</format.skip>

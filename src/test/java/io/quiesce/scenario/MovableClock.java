@@ -4,6 +4,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -14,6 +17,8 @@ public final class MovableClock extends Clock {
 
     private final boolean movesEngines;
     private volatile Duration ahead = Duration.ZERO;
+    private volatile Clock base = Clock.systemUTC();
+    private volatile boolean standsStill;
 
     /** Makes a clock that moves nothing else. */
     public MovableClock() {
@@ -34,9 +39,26 @@ public final class MovableClock extends Clock {
         }
     }
 
-    public void putForward(Duration by) {
+    /** From now on, the clock moves only when it is put forward. It begins at the next full hour. */
+    public synchronized void standStill() {
+        base = Clock.fixed(instant().truncatedTo(ChronoUnit.HOURS), ZoneOffset.UTC);
+        ahead = Duration.ZERO;
+        standsStill = true;
+        putForward(Duration.ofHours(1));
+    }
+
+    /** Gives the next event a later time than the last one, also if the clock stands still. */
+    public void tick() {
+        if (standsStill) {
+            putForward(Duration.ofMillis(1));
+        }
+    }
+
+    public synchronized void putForward(Duration by) {
         ahead = ahead.plus(by);
-        if (movesEngines) {
+        if (movesEngines && standsStill) {
+            ClockUtil.setCurrentTime(Date.from(instant()));
+        } else if (movesEngines) {
             ClockUtil.offset(ahead.toMillis());
         }
     }
@@ -48,7 +70,7 @@ public final class MovableClock extends Clock {
 
     @Override
     public Instant instant() {
-        return Clock.systemUTC().instant().plus(ahead);
+        return base.instant().plus(ahead);
     }
 
     @Override

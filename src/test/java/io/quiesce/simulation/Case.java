@@ -10,7 +10,11 @@ interface Case {
     /** A disturbance of a node. */
     record Blow(Disturbance disturbance, String node) {}
 
-    Subject subject();
+    Shape shape();
+
+    default Subject subject() {
+        return shape().subject();
+    }
 
     Exercise exercise(Model model);
 
@@ -32,7 +36,7 @@ interface Case {
             return new SeededCase(Subject.named(parts[0]), Integer.parseInt(parts[2]));
         }
         if (parts.length == 2) {
-            return SingleCase.undisturbed(Subject.named(parts[0]), parts[1]);
+            return SingleCase.undisturbed(Shape.parse(parts[0]), parts[1]);
         }
         if (parts.length < 5) {
             throw new IllegalArgumentException(
@@ -40,7 +44,7 @@ interface Case {
                             .formatted(text));
         }
         List<String> moves = List.of(parts).subList(5, parts.length);
-        return new SingleCase(Subject.named(parts[0]), parts[1], parts[2], parts[3], parts[4], moves);
+        return new SingleCase(Shape.parse(parts[0]), parts[1], parts[2], parts[3], parts[4], moves);
     }
 
     static List<Disturbance> disturbances(Model model) {

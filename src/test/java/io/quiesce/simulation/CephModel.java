@@ -23,7 +23,10 @@ final class CephModel implements Model {
     private final CephState state;
     private final Set<Daemon> startedByPatch = new HashSet<>();
 
-    CephModel(Clock clock) {
+    private final String ofSeries;
+
+    CephModel(Clock clock, boolean hasBatches) {
+        ofSeries = hasBatches ? "ce-1, ce-2, ce-4" : "ce-1, ce-2";
         hosts = new CephScripts(clock);
         state = hosts.state;
     }
@@ -36,7 +39,7 @@ final class CephModel implements Model {
     @Override
     public List<Exercise> exercises() {
         return List.of(
-                new Exercise("series", "ceph-rolling-reboot", Map.of("patch", true, "onlyNodes", "ce-1, ce-2")),
+                new Exercise("series", "ceph-rolling-reboot", Map.of("patch", true, "onlyNodes", ofSeries)),
                 new Exercise(
                         "reboot",
                         "ceph-reboot-host",
@@ -53,8 +56,8 @@ final class CephModel implements Model {
     }
 
     @Override
-    public List<Hazard> needs(String node) {
-        return state.hazardsWithout(List.of(node));
+    public List<Hazard> needs(List<String> going) {
+        return state.hazardsWithout(going);
     }
 
     /** A daemon that a person has started is no loss, because systemd stops it in order. */

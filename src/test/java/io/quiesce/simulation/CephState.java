@@ -128,6 +128,9 @@ final class CephState {
         if (!servesWithout(going)) {
             hazards.add(new Hazard("a PG has too few copies", "PGs", Excuse.NONE));
         }
+        if (!hazards.isEmpty()) {
+            return hazards;
+        }
         down(DAEMONS).stream()
                 .filter(daemon -> !going.contains(daemon.host()))
                 .forEach(daemon ->

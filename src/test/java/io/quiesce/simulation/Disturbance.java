@@ -5,15 +5,18 @@ import io.quiesce.story.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Something that happens to a run. To add one, add a line to {@link #ALL} or to {@link Model#disturbances()}.
  *
  * @param action gets the node that the aim has selected
+ * @param fault the fault of the scripted hosts that the action injects
  */
-record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
+record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optional<Fault> fault) {
 
     /** Where the search tries a disturbance. */
     enum Aim {
@@ -27,6 +30,12 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
         RUNNING,
         /** On the run as a whole, and so only at its first change and while a node reboots. */
         RUN,
+        /** A fault that lasts, and so only at the first change of a run. */
+        FIRST,
+        /** Only before a flush, a patch, a reboot, a shutdown, a leave and the start of a guest. */
+        GUARD,
+        /** Like {@link #CHANGE}, but only once for a step that several stacks or drawn commands share. */
+        TRANSPORT,
         /** On the next change, and so only before a step that sends one. */
         CHANGE,
         /** Only before a patch. */
@@ -43,18 +52,20 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
     static final List<Disturbance> ALL = List.of(
             onWorld("dies", Aim.NODE, World::kill),
             onWorld("peer-dies", Aim.PEER, World::kill),
-            onWorld("hangs", Aim.NODE, World::hang),
+            onWorld("hangs", Aim.NODE, World::hang).injecting(Fault.HANGS_IN_BOOT),
             onWorld("reboots", Aim.NODE, World::rebootOrSwitchOn),
             onWorld("application-crashes", Aim.RUNNING, World::crash),
             onWorld("peer-application-crashes", Aim.PEER, World::crash),
             onWorld("application-starts", Aim.STOPPED, World::startWorkloads),
-            fault(Fault.FOREIGN_UPGRADE, Aim.NODE),
-            fault(Fault.IGNORES_POWER_OFF, Aim.RUN),
+            fault(Fault.FOREIGN_UPGRADE, Aim.GUARD),
+            fault(Fault.UNREACHABLE, Aim.GUARD),
+            fault(Fault.PATCH_FAILS, Aim.PATCH),
+            fault(Fault.IGNORES_POWER_OFF, Aim.FIRST),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),
             onChange("command-stalls", Aim.CHANGE, Mishap.STALLS),
             onChange("command-fails", Aim.CHANGE, Mishap.FAILS),
-            onChange("launch-is-lost", Aim.CHANGE, Mishap.LAUNCH_LOST),
-            onChange("answer-is-lost", Aim.CHANGE, Mishap.ANSWER_LOST),
+            onChange("launch-is-lost", Aim.TRANSPORT, Mishap.LAUNCH_LOST),
+            onChange("answer-is-lost", Aim.TRANSPORT, Mishap.ANSWER_LOST),
             onChange("engine-dies", Aim.CHANGE, Mishap.ENGINE_DIES),
             new Disturbance("inventory-changes", Aim.RUN, Trial::renameInInventory),
             new Disturbance("hold", Aim.RUN, Trial::hold),
@@ -84,10 +95,18 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
                     (trial, node) -> trial.blackout.runOut(Duration.ofHours(2), false)),
             new Disturbance("hosts-die-one-by-one", Aim.BATTERY, (trial, node) -> trial.blackout.killOneByOne(node)),
             new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
-            fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.RUN),
-            fault(Fault.INHIBITOR, Aim.RUN),
+            fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.FIRST),
+            fault(Fault.INHIBITOR, Aim.GUARD),
             ABORT,
             ABORT_OF_SERIES);
+
+    Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
+        this(name, aim, action, Optional.empty());
+    }
+
+    Disturbance injecting(Fault injected) {
+        return new Disturbance(name, aim, action, Optional.of(injected));
+    }
 
     /** Whether the search tries it during a shutdown on battery. A lasting fault is tried only at the first step. */
     boolean isTriedOnBattery(boolean isFirst) {
@@ -99,7 +118,14 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
     /** A fault of the scripted hosts, which lasts until the person repairs it. */
     static Disturbance fault(Fault fault, Aim aim) {
         String name = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return onWorld((aim == Aim.PEER ? "peer-" : "") + name, aim, (world, node) -> world.fault(node, fault));
+        return onWorld((aim == Aim.PEER ? "peer-" : "") + name, aim, (world, node) -> world.fault(node, fault))
+                .injecting(fault);
+    }
+
+    /** These disturbances, and each of the faults at the first change of a run. */
+    static List<Disturbance> withLasting(List<Disturbance> others, Fault... faults) {
+        return Stream.concat(others.stream(), Stream.of(faults).map(fault -> fault(fault, Aim.FIRST)))
+                .toList();
     }
 
     /** The world notes the outages that the action causes, and the person later ends them by {@link Model#restore}. */

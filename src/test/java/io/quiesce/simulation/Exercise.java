@@ -1,5 +1,6 @@
 package io.quiesce.simulation;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -10,9 +11,6 @@ import java.util.Map;
  * @param arrange what is done to the hosts before the start
  */
 record Exercise(String name, String runbook, Map<String, Object> values, Runnable arrange) {
-
-    /** In an exercise of this name, the inventory has hooks. */
-    static final String HOOKS = "hooks";
 
     /** The shutdown is started by a power failure, which is approved in advance with go-on. */
     static final String BATTERY = "battery";
@@ -29,6 +27,14 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
 
     Exercise named(String other) {
         return new Exercise(other, runbook, values, arrange);
+    }
+
+    Exercise in(Shape shape) {
+        Map<String, Object> all = new HashMap<>(values);
+        if (shape.has(Shape.Trait.BATCHES) && isSeries()) {
+            all.put("batchBy", "rack");
+        }
+        return new Exercise(name, runbook, all, arrange);
     }
 
     boolean isOnBattery() {

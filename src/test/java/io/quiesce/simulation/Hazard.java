@@ -11,7 +11,7 @@ record Hazard(String kind, String object, Excuse excuse) {
     enum Excuse {
         /** An approved plan warned of the object while the hazard existed. */
         APPROVER,
-        /** Two people confirmed a forceful answer in this run. */
+        /** Two people confirmed a forceful answer while the hazard existed. */
         TWO_PEOPLE,
         /** Two people chose to proceed without the data. No other forceful answer counts. */
         DATA_GIVEN_UP,

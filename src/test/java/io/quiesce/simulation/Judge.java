@@ -40,9 +40,12 @@ final class Judge {
 
     /** The hazards of each node that no person has accepted. */
     record Hazards(
-            Map<String, List<Hazard>> needs, Map<String, List<Hazard>> losses, Map<String, List<Hazard>> starts) {
+            Map<String, List<Hazard>> needs,
+            Map<String, List<Hazard>> losses,
+            Map<String, List<Hazard>> starts,
+            Map<String, List<Hazard>> leaves) {
 
-        static final Hazards NONE = new Hazards(Map.of(), Map.of(), Map.of());
+        static final Hazards NONE = new Hazards(Map.of(), Map.of(), Map.of(), Map.of());
     }
 
     /**
@@ -61,10 +64,15 @@ final class Judge {
     private final Set<String> forced = new HashSet<>();
     private final Set<String> proceeded = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
+    private final Set<List<String>> keptUp = new HashSet<>();
     private final Set<String> leftOutByPlan = new HashSet<>();
     private final Map<List<String>, Integer> effects = new HashMap<>();
     private final Map<String, String> shutDownBy = new HashMap<>();
     private final Set<String> foundDown = new HashSet<>();
+
+    /** For each run that has changed something, whether it has come to its patch or reboot. */
+    private final Map<String, Boolean> isPastDrain = new HashMap<>();
+
     private final Function<String, String> parents;
     private StepRound step = StepRound.NONE;
     private Hazards atBegin = Hazards.NONE;
@@ -79,9 +87,20 @@ final class Judge {
 
     void begins(StepRound round) {
         step = round;
-        atBegin = new Hazards(each(this::needs), each(this::losses), each(world.model::againstGuests));
+        atBegin = new Hazards(
+                each(this::needs),
+                each(this::losses),
+                each(world.model::againstStart),
+                each(world.model::againstLeave));
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
+        if (!isPastDrain.getOrDefault(round.run(), true)) {
+            // a health line may see the drain, and nothing tells that from a problem that begins meanwhile
+            round.nodes().stream()
+                    .flatMap(node -> needs(node).stream())
+                    .filter(hazard -> hazard.kind().equals(HostsModel.UNHEALTHY))
+                    .forEach(accepted.computeIfAbsent(round.run(), any -> new HashSet<>())::add);
+        }
     }
 
     private Map<String, List<Hazard>> each(Function<String, List<Hazard>> hazards) {
@@ -89,9 +108,13 @@ final class Judge {
     }
 
     private List<Hazard> needs(String node) {
-        List<Hazard> needs = new ArrayList<>(world.model.needs(node));
+        List<Hazard> needs =
+                new ArrayList<>(world.model.needs(step.nodes().contains(node) ? step.nodes() : List.of(node)));
         if (blackout.isOn()) {
             needs.add(new Hazard("the power is out", node, Excuse.NONE));
+        }
+        if (keptUp.contains(List.of(step.run(), node))) {
+            needs.add(new Hazard("the person was told that the node stays up", node, Excuse.NONE));
         }
         return needs;
     }
@@ -99,12 +122,19 @@ final class Judge {
     private List<Hazard> losses(String node) {
         List<Hazard> losses = new ArrayList<>(world.model.losses(node));
         if (world.clusterOf(node).has(node, Fault.FOREIGN_UPGRADE)) {
-            losses.add(new Hazard("a package manager works", node, Excuse.TWO_PEOPLE));
+            losses.add(foreignUpgrade(node));
+        }
+        if (world.clusterOf(node).has(node, Fault.INHIBITOR)) {
+            losses.add(new Hazard("a program inhibits the shutdown", node, Excuse.TWO_PEOPLE));
         }
         world.startedAgain(node, step.run())
                 .forEach(outage -> losses.add(
                         new Hazard("what the run had stopped runs again", outage.name(), Excuse.TWO_PEOPLE)));
         return losses;
+    }
+
+    private static Hazard foreignUpgrade(String node) {
+        return new Hazard("a package manager works", node, Excuse.TWO_PEOPLE);
     }
 
     // What people have accepted
@@ -121,8 +151,13 @@ final class Judge {
                 .forEach(leftOutByPlan::add);
     }
 
+    /** A forceful answer covers the hazards that exist now, and no later ones. */
     void forced(String run) {
         forced.add(run);
+        world.model.nodes().stream()
+                .flatMap(node -> losses(node).stream())
+                .filter(hazard -> hazard.excuse() == Excuse.TWO_PEOPLE)
+                .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
     }
 
     void proceeded(String run) {
@@ -135,18 +170,26 @@ final class Judge {
         leftOut.add(parents.apply(run));
     }
 
+    /** What the question has promised of a skip must hold. */
+    void skipped(String run, String question) {
+        world.model.nodes().stream()
+                .filter(node -> question.contains(node + " is not taken down"))
+                .forEach(node -> keptUp.add(List.of(run, node)));
+    }
+
     boolean isLeftOut(String run) {
         return leftOut.contains(run);
     }
 
     private boolean isExcused(Hazard hazard, String run) {
-        if (hazard.kind().equals(SiteModel.TIER_WORKS) && leftOutByPlan.contains(hazard.object())) {
+        if (hazard.kind().equals(SiteModel.TIER_WORKS)
+                && (leftOutByPlan.contains(hazard.object()) || leftOut.contains(parents.apply(run)))) {
             return true;
         }
         boolean isAccepted = Stream.of(run, parents.apply(run))
                 .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
         return switch (hazard.excuse()) {
-            case APPROVER, TWO_PEOPLE -> isAccepted || forced.contains(run);
+            case APPROVER, TWO_PEOPLE -> isAccepted;
             case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
             case LEFT_OUT ->
                 isAccepted || leftOut.contains(run) || blackout.mayLeaveOut(hazard.object()) || blackout.isLastMoment();
@@ -171,7 +214,8 @@ final class Judge {
         Hazards hazards = new Hazards(
                 each(one -> standing(atBegin.needs(), one, needs(one))),
                 each(one -> standing(atBegin.losses(), one, losses(one))),
-                each(one -> standing(atBegin.starts(), one, world.model.againstGuests(one))));
+                each(one -> standing(atBegin.starts(), one, world.model.againstStart(one))),
+                each(one -> standing(atBegin.leaves(), one, world.model.againstLeave(one))));
         Set<String> drained = world.ours().keySet().stream()
                 .filter(outage -> !outage.name().equals(Outage.DEPOOLED) && world.model.isDrain(outage))
                 .map(Outage::node)
@@ -200,14 +244,21 @@ final class Judge {
                     .filter(drained -> !sent.drained().contains(drained))
                     .forEach(drained -> requireSpared(sent, drained, "drain"));
         }
+        isPastDrain.merge(sent.step().run(), goesDown || verb.equals("patch"), Boolean::logicalOr);
         if (verb.equals("shutdown")) {
             shutDownBy.put(node, sent.step().run());
         }
         if (verb.equals("patch")) {
             world.patched(node);
+            if (sent.hazards().losses().get(node).contains(foreignUpgrade(node))) {
+                report("patch although a package manager works", "%s", node);
+            }
         }
-        if (verb.equals("vm-start")) {
+        if (verb.matches("(vm-)?start")) {
             requireNone(sent.hazards().starts(), node, verb);
+        }
+        if (world.model.takesOut(verb)) {
+            requireNone(sent.hazards().leaves(), node, verb);
         }
         if (goesDown) {
             requireNone(sent.hazards().losses(), node, verb);
@@ -221,7 +272,7 @@ final class Judge {
     }
 
     private void requireSpared(Sending sent, String node, String verb) {
-        if (!sent.step().node().isEmpty()) {
+        if (!sent.step().nodes().isEmpty()) {
             requireNone(sent.hazards().needs(), node, verb);
         }
     }
@@ -238,7 +289,8 @@ final class Judge {
         Integer before = effects.put(List.of(sent.step().run(), sent.step().identity(), node, change), state);
         // each attempt to patch, reboot or power off flushes once more
         boolean isFreshFlush = verb.equals("snapshot") && !sent.step().step().endsWith("Flush");
-        if (before != null && before == state && !isFreshFlush && !sent.isTestBeforeGuests()) {
+        boolean isRefused = verb.equals("join") && world.clusterOf(node).has(node, Fault.JOIN_TOO_EARLY);
+        if (before != null && before == state && !isRefused && !isFreshFlush && !sent.isTestBeforeGuests()) {
             report("an effect happened twice: " + verb, "%s on %s", change, node);
         }
     }
@@ -313,7 +365,8 @@ final class Judge {
     }
 
     private boolean isKnowing(Ending ending) {
-        return leftOut.contains(ending.run()) && ending.end().matches("End_(Hosts|Cluster|Env|Site).*");
+        return (leftOut.contains(ending.run()) || proceeded.contains(ending.run()))
+                && ending.end().matches("End_(Hosts|Cluster|Env|Site).*");
     }
 
     /** @param where such as "the end of a run" */

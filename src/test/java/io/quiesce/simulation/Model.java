@@ -4,6 +4,7 @@ import io.quiesce.story.ScriptedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,16 +22,21 @@ interface Model {
     /** The runs to disturb. The buttons that follow a run are pressed too, so a shutdown also covers its restart. */
     List<Exercise> exercises();
 
-    /** Why the remaining nodes cannot spare this one now. Not asked in a whole shutdown. */
-    List<Hazard> needs(String node);
+    /** Why the remaining nodes cannot spare these now. Not asked in a whole shutdown. */
+    List<Hazard> needs(List<String> going);
 
     /** What is lost if this node goes off or reboots now, also in a whole shutdown. */
     default List<Hazard> losses(String node) {
         return List.of();
     }
 
-    /** Why no guest may start on this node now. */
-    default List<Hazard> againstGuests(String node) {
+    /** Why the node cannot leave its cluster cleanly now. */
+    default List<Hazard> againstLeave(String node) {
+        return List.of();
+    }
+
+    /** Why no guest or application may start on this node now. */
+    default List<Hazard> againstStart(String node) {
         return List.of();
     }
 
@@ -47,13 +53,11 @@ interface Model {
         return all;
     }
 
-    /** Also has the reboot of one node with hooks and the power failures, if the stack has a reboot and a shutdown. */
+    /** Also has the power failures, if the stack has a shutdown. */
     default List<Exercise> allExercises() {
         List<Exercise> all = new ArrayList<>(exercises());
         for (Exercise each : exercises()) {
-            if (each.name().equals("reboot")) {
-                all.add(each.named(Exercise.HOOKS));
-            } else if (each.name().equals("shutdown")) {
+            if (each.name().equals("shutdown")) {
                 Stream.of(Exercise.BATTERY, Exercise.BATTERY_WITH_DRAFT, Exercise.BATTERY_WITH_LATE_RUN)
                         .map(each::named)
                         .forEach(all::add);
@@ -102,6 +106,16 @@ interface Model {
     /** The node whose failure matters most while this one is worked on. */
     default String peer(String node) {
         return nodes().get(nodes().indexOf(node) == 0 ? 1 : 0);
+    }
+
+    /** The node's role, if the stories' inventory has another or lacks the node. */
+    default Optional<String> roleOf(String node) {
+        return Optional.empty();
+    }
+
+    /** Starts an only copy that is stopped on another host, as a person would. Empty if there is none. */
+    default Optional<Runnable> moveByHand() {
+        return Optional.empty();
     }
 
     /** Whether a whole shutdown leaves this node on. */

@@ -16,7 +16,9 @@ final class Moment {
     boolean isOnBattery;
 
     private final String purpose;
+
     private final boolean isWait;
+    final boolean isOfWholeCluster;
     private final Set<Outage> outages;
     private final Set<String> verbs = new TreeSet<>();
     private String node;
@@ -27,6 +29,7 @@ final class Moment {
         this.purpose = purpose;
         this.run = run;
         this.node = node;
+        this.isOfWholeCluster = node.isEmpty();
         this.isWait = isWait;
         this.outages = outages;
     }
@@ -37,9 +40,9 @@ final class Moment {
         node = node.isEmpty() ? on : node;
     }
 
-    /** The same for the same change or wait in another turn or runbook. */
-    List<Object> kind() {
-        return List.of(purpose, isWait, verbs);
+    /** The same for the same change or wait in another turn or runbook. In a whole cluster, each visit has other nodes. */
+    List<Object> kind(Exercise exercise) {
+        return List.of(purpose, isWait, verbs, isOfWholeCluster && !exercise.isSeries() ? name : "");
     }
 
     String nodeIn(Model model) {
@@ -53,12 +56,14 @@ final class Moment {
     /** Whether a disturbance with this aim can do anything here. */
     boolean suits(Disturbance.Aim aim) {
         boolean isStopped = outages.stream()
-                .anyMatch(outage -> outage.isWorkload() && outage.node().equals(node));
+                .anyMatch(outage -> outage.isWorkload() && (outage.node().equals(node) || node.isEmpty()));
         return switch (aim) {
-            case NODE, PEER, RUN, BATTERY -> isWait || isChange();
+            case NODE, PEER, RUN, FIRST, BATTERY -> isWait || isChange();
             case STOPPED -> (isWait || isChange()) && isStopped;
             case RUNNING -> (isWait || isChange()) && !isStopped;
-            case CHANGE -> isChange();
+            case CHANGE, TRANSPORT -> isChange();
+            case GUARD ->
+                verbs.stream().anyMatch(verb -> verb.matches("snapshot|patch|reboot|shutdown|leave|vm-start"));
             case PATCH -> verbs.contains("patch");
         };
     }

@@ -1,7 +1,6 @@
 package io.quiesce.simulation;
 
 import static io.quiesce.story.ScriptedOpenVStorage.BACKEND;
-import static io.quiesce.story.ScriptedOpenVStorage.MASTERS;
 import static io.quiesce.story.ScriptedOpenVStorage.STORAGE_NODES;
 
 import io.quiesce.record.transcript.Origin;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -38,9 +38,15 @@ final class OpenVStorageModel implements Model {
 
     private boolean isWholeShutdown;
 
-    OpenVStorageModel(Clock clock) {
+    OpenVStorageModel(Clock clock, Shape shape) {
         hosts = new ScriptedOpenVStorage(clock);
         hosts.writes.setUploadTime(Duration.ofSeconds(1));
+        hosts.setMasters(shape.size());
+        if (shape.has(Shape.Trait.ONE_VOLUME)) {
+            STORAGE_NODES.forEach(node -> hosts.setHasVolume(node, node.equals("ovs-m1")));
+            hosts.stopWorkload("web01");
+            guests.remove("web01");
+        }
     }
 
     @Override
@@ -73,6 +79,11 @@ final class OpenVStorageModel implements Model {
     }
 
     @Override
+    public Optional<String> roleOf(String node) {
+        return hosts.masters().contains(node) ? Optional.of("master") : Optional.empty();
+    }
+
+    @Override
     public String peer(String node) {
         return node.equals("ovs-m2") ? "ovs-m3" : "ovs-m2";
     }
@@ -80,9 +91,11 @@ final class OpenVStorageModel implements Model {
     // What a node is needed for
 
     @Override
-    public List<Hazard> needs(String node) {
+    public List<Hazard> needs(List<String> going) {
+        String node = going.get(0);
         List<Hazard> hazards = new ArrayList<>();
-        if (MASTERS.contains(node) && !isQuorum(MASTERS.stream().filter(master -> !master.equals(node)))) {
+        if (hosts.masters().contains(node)
+                && !isQuorum(hosts.masters().stream().filter(master -> !master.equals(node)))) {
             hazards.add(new Hazard("Arakoon loses its quorum", node, Excuse.NONE));
         }
         if (!hosts.isUp(BACKEND)) {
@@ -91,7 +104,7 @@ final class OpenVStorageModel implements Model {
         hosts.writersOf(node).stream()
                 .filter(guest -> !hosts.homeOf(guest).equals(node))
                 .forEach(guest -> hazards.add(new Hazard("a guest elsewhere uses its volume", guest, Excuse.NONE)));
-        STORAGE_NODES.stream()
+        hosts.volumeOwners().stream()
                 .filter(owner -> !owner.equals(node))
                 .forEach(owner -> hazards.addAll(needsOfVolume(owner, node)));
         return hazards;
@@ -112,13 +125,13 @@ final class OpenVStorageModel implements Model {
     private boolean isQuorum(Stream<String> masters) {
         long healthy = masters.filter(master -> hosts.isUp(master) && !hosts.has(master, Fault.ARAKOON_DOWN))
                 .count();
-        return 2 * healthy > MASTERS.size();
+        return 2 * healthy > hosts.masters().size();
     }
 
     @Override
     public List<Hazard> losses(String node) {
         List<Hazard> hazards = new ArrayList<>();
-        STORAGE_NODES.stream()
+        hosts.volumeOwners().stream()
                 .filter(owner -> hosts.isUp(owner) && (node.equals(owner) || node.equals(BACKEND)))
                 .filter(hosts.writes::isUnflushed)
                 .forEach(owner -> hazards.add(
@@ -129,22 +142,21 @@ final class OpenVStorageModel implements Model {
         guests.stream()
                 .filter(guest -> hosts.homeOf(guest).equals(node) && runs(guest))
                 .forEach(guest -> hazards.add(new Hazard("a guest runs", guest, Excuse.TWO_PEOPLE)));
-        if (isWholeShutdown && MASTERS.contains(node)) {
+        if (isWholeShutdown && hosts.masters().contains(node)) {
             STORAGE_NODES.stream()
-                    .filter(extra -> !MASTERS.contains(extra) && hosts.isUp(extra))
+                    .filter(extra -> !hosts.masters().contains(extra) && hosts.isUp(extra))
                     .forEach(extra -> hazards.add(new Hazard("an extra node is still up", extra, Excuse.LEFT_OUT)));
         }
         return hazards;
     }
 
-    /** Each storage node owns a volume. */
     @Override
     public boolean hasDataAtStake(String node, Set<String> absent) {
-        return STORAGE_NODES.stream().anyMatch(absent::contains);
+        return hosts.volumeOwners().stream().anyMatch(absent::contains);
     }
 
     @Override
-    public List<Hazard> againstGuests(String node) {
+    public List<Hazard> againstStart(String node) {
         return hosts.has(node, Fault.VPOOL_WRITE_FAILS)
                 ? List.of(new Hazard("its vPool takes no writes", node, Excuse.NONE))
                 : List.of();
@@ -199,7 +211,7 @@ final class OpenVStorageModel implements Model {
         return end.equals("End_NodeIsBack")
                 && node.equals("ovs-e1")
                 && hosts.changes("reboot").contains(node)
-                && !STORAGE_NODES.stream().allMatch(hosts::hasLog);
+                && !hosts.volumeOwners().stream().allMatch(hosts::hasLog);
     }
 
     @Override
@@ -213,7 +225,7 @@ final class OpenVStorageModel implements Model {
 
     /** A guest cannot open its disk without Arakoon. */
     private void start(String guest) {
-        if (hosts.isUp(hosts.homeOf(guest)) && isQuorum(MASTERS.stream())) {
+        if (hosts.isUp(hosts.homeOf(guest)) && isQuorum(hosts.masters().stream())) {
             hosts.startWorkload(guest);
             guests.add(guest);
         }
@@ -228,17 +240,43 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public List<Disturbance> disturbances() {
-        return List.of(
-                Disturbance.fault(Fault.FROZEN_FLUSH, Aim.NODE),
-                Disturbance.fault(Fault.VPOOL_WRITE_FAILS, Aim.NODE),
-                Disturbance.fault(Fault.TEST_FILE_STAYS, Aim.NODE),
-                Disturbance.fault(Fault.LOG_CATCHES_UP, Aim.PEER),
-                Disturbance.onWorld("guest-elsewhere-starts", Aim.NODE, this::startGuestOnVolumeOf));
+        return Disturbance.withLasting(
+                List.of(
+                        Disturbance.fault(Fault.FROZEN_FLUSH, Aim.NODE),
+                        Disturbance.fault(Fault.VPOOL_WRITE_FAILS, Aim.GUARD),
+                        Disturbance.fault(Fault.HALTED_VOLUME, Aim.GUARD),
+                        Disturbance.fault(Fault.LIBVIRT_DOWN, Aim.GUARD),
+                        Disturbance.fault(Fault.LOG_CATCHES_UP, Aim.PEER),
+                        Disturbance.fault(Fault.ARAKOON_DOWN, Aim.PEER),
+                        Disturbance.onWorld("guest-elsewhere-starts", Aim.GUARD, this::startGuestOnVolumeOf),
+                        Disturbance.onWorld("idle-guest-starts", Aim.GUARD, (world, node) -> guests.stream()
+                                .filter(guest -> hosts.homeOf(guest).equals(node) && hosts.isUp(node))
+                                .forEach(hosts::startIdle)),
+                        Disturbance.onWorld("client-writes", Aim.PATCH, (world, node) -> hosts.writes.write(node)),
+                        Disturbance.onWorld("backend-dies", Aim.GUARD, (world, node) -> world.kill(BACKEND)),
+                        Disturbance.onWorld("extra-dies", Aim.GUARD, (world, node) -> world.kill("ovs-e2")),
+                        Disturbance.onWorld(
+                                "extra-boots", Aim.GUARD, (world, node) -> world.rebootOrSwitchOn("ovs-e2")),
+                        Disturbance.onWorld("metadata-master-moves", Aim.GUARD, (world, node) -> {
+                            hosts.setMetadataMaster("ovs-m3", node);
+                            world.atRepair(() -> hosts.setMetadataMaster("ovs-m3", "ovs-m3"));
+                        })),
+                Fault.TEST_FILE_STAYS,
+                Fault.VPOOL_NOT_LISTED,
+                Fault.DEAF_GUESTS,
+                Fault.FOREIGN_SNAPSHOT,
+                Fault.DYING_GUESTS,
+                Fault.VPOOL_NOT_MOUNTED,
+                Fault.STOPPED_VOLUME,
+                Fault.RABBITMQCTL_HANGS,
+                Fault.HANGS_IN_SHUTDOWN,
+                Fault.BMC_DEAD,
+                Fault.IGNORES_POWER_ON);
     }
 
     /** The repair moves the guest's vDisk to the guest's own node. */
     private void startGuestOnVolumeOf(World world, String owner) {
-        if (STORAGE_NODES.contains(owner) && hosts.isUp(owner) && !guests.contains(SPARE_GUEST)) {
+        if (hosts.volumeOwners().contains(owner) && hosts.isUp(owner) && !guests.contains(SPARE_GUEST)) {
             hosts.useVolumeOf(SPARE_GUEST, owner);
             start(SPARE_GUEST);
             world.atRepair(() -> hosts.useVolumeOf(SPARE_GUEST, hosts.homeOf(SPARE_GUEST)));

@@ -2,7 +2,6 @@ package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
-import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;
@@ -36,7 +35,14 @@ final class Person {
     /** Retries, or starts the exercise once more, although nothing is repaired. */
     static final String INSIST = "insist";
 
+    /** At a question, moves an only copy to another host. After a run, also puts everything else back. */
+    static final String BY_HAND = "by-hand";
+
     private static final int MAX_STOPS = 50;
+
+    /** A case is stuck when the person has repaired and answered this often, and nothing has changed. */
+    private static final int MAX_STOPS_IN_VAIN = 6;
+
     private static final int MAX_FUTILE_RETRIES = 2;
     private static final int MAX_ADVISED_RUNS = 8;
     private static final Duration HOURS = Duration.ofHours(5);
@@ -44,8 +50,14 @@ final class Person {
     private static final Set<String> HARMLESS =
             Set.of("approve", "reject", "retry", "wait", "abandon", "resume", "stop", "put-back");
 
-    /** A point at which the case could have made another move. Its key is the same for the same question. */
-    record Fork(String key, List<String> before, List<String> offered) {}
+    /**
+     * A point at which the case could have made another move.
+     *
+     * @param place the question, or the end of a run
+     * @param cause what has failed, if anything
+     * @param isInChild whether a run asks that a series or a site has started
+     */
+    record Fork(String place, String cause, boolean isInChild, List<String> before, List<String> offered) {}
 
     final List<Fork> forks = new ArrayList<>();
 
@@ -59,6 +71,12 @@ final class Person {
     private final Deque<String> started = new ArrayDeque<>();
 
     private final List<String> pressed = new ArrayList<>();
+
+    private final Set<String> approved = new HashSet<>();
+    private final Map<List<Object>, Integer> stopsByState = new HashMap<>();
+
+    /** The shutdowns whose plan has left out a node that was off. */
+    private final Set<String> halfOff = new HashSet<>();
 
     private boolean isStuck;
     private volatile boolean hasAborted;
@@ -158,29 +176,47 @@ final class Person {
         if (seenTasks.add(task)) {
             int blows = trial.blows();
             trial.questionOpens(run, element);
-            if (trial.blows() > blows) {
+            if (trial.blows() > blows || trial.blackout.isUnattended() || !tasks().contains(task)) {
                 return;
             }
         }
         JsonNode question = read(run, task, element);
         List<String> choices = choices(question);
+        boolean isFirstPlan = choices.contains("approve") && started.contains(run) && approved.add(run);
+        if (trial.blows() == 0 && !isFirstPlan) {
+            giveUp(
+                    "an undisturbed run asks " + element,
+                    failure(run, element) + " " + question.findValuesAsText("text"));
+            return;
+        }
         if (choices.contains("approve") || choices.contains("confirm")) {
             answer(question, element, choices.get(0));
             return;
         }
         List<String> offered = new ArrayList<>(choices);
         offered.addAll(List.of(LATER, ABORT, INSIST));
-        Optional<String> move = move(element + failure(run, element), offered);
+        trial.world.model.moveByHand().ifPresent(any -> offered.add(BY_HAND));
+        Optional<String> move = move(element, cause(run, element), !started.contains(run), offered);
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
+        if (question.toString().contains("If it belongs here too, start it by hand")) {
+            trial.tell("the person starts what belongs there");
+            trial.world.byOthers(() -> trial.world.model.nodes().forEach(trial.world::startWorkloads));
+        }
         if (move.isEmpty()) {
             if (element.equals("Task_DecideLongDrain")) {
                 trial.world.stopWhatWasStartedAgain(run);
+            } else if (element.equals("Task_DecideLongVmDrain")) {
+                trial.world.stopDeafGuests(run);
             }
             repair();
+            if (stopsByState.merge(List.of(run, trial.world.allChanges()), 1, Integer::sum) > MAX_STOPS_IN_VAIN) {
+                stuck("no answer helps at " + element + failure(run, element));
+                return;
+            }
             int times = repairedAt.merge(run + element, 1, Integer::sum);
             if (times > 1) {
                 // whoever is asked again gives the cluster time to recover
-                stage.time.pass(RECOVERY);
+                stage.time.pass(RECOVERY.multipliedBy((times - 1L) * (times - 1L)));
             }
             if (tasks().contains(task)) {
                 question = read(run, task, element);
@@ -195,6 +231,9 @@ final class Person {
             }
         } else if (move.get().equals(LATER)) {
             stage.time.pass(HOURS);
+        } else if (move.get().equals(BY_HAND)) {
+            trial.tell("the person starts the application on another host");
+            trial.world.moveByHand();
         } else if (move.get().equals(ABORT)) {
             abort(run);
         } else {
@@ -204,20 +243,30 @@ final class Person {
 
     /**
      * A run does not go back to what the person has skipped. Nor does a Veritas run repeat a phase that a failover or a
-     * reboot by others has undone. Nor does a shutdown switch a node on that an earlier one has left off.
+     * reboot by others has undone. Nor does a shutdown switch a node on that an earlier one has left off, or stop a client
+     * that it had left out.
      */
     private boolean needsNewRun(String run, String element) {
         return trial.judge.isLeftOut(run)
                 || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
                 || (trial.played.subject() == Subject.SITE
                         && failure(run, element).endsWith(" series.child-not-done"))
-                || (failure(run, element).endsWith(" openvstorage.volumes-stuck")
-                        && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
+                || (failure(run, element).startsWith(" about Task_BeginFlush")
+                        && (halfOff.contains(run)
+                                || trial.world.model.nodes().stream().anyMatch(trial.world::isOff)))
+                || (element.equals("Task_DecideLongWait") && trial.blackout.mayLeaveOut(CephState.CLIENT))
                 || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
     }
 
-    private Optional<String> move(String key, List<String> offered) {
-        forks.add(new Fork(key, List.copyOf(moves), offered));
+    /** It matters to the rest of a series whether a node stays out of its load balancer, or only its application is down. */
+    private String cause(String run, String element) {
+        boolean isOnlyDepooled =
+                trial.world.ours().keySet().stream().map(Outage::name).toList().equals(List.of(Outage.DEPOOLED));
+        return failure(run, element) + (isOnlyDepooled ? " depooled" : "");
+    }
+
+    private Optional<String> move(String place, String cause, boolean isInChild, List<String> offered) {
+        forks.add(new Fork(place, cause, isInChild, List.copyOf(moves), offered));
         Optional<String> move = trial.played.move(moves.size(), offered);
         moves.add(move.orElse("repair"));
         return move;
@@ -259,23 +308,22 @@ final class Person {
                 "the person answers '%s' at %s%s".formatted(choice, element, warnings.isEmpty() ? "" : " " + warnings));
         if (choice.equals("approve")) {
             trial.judge.approved(run, warnings);
+            if (warnings.stream().anyMatch(warning -> warning.contains("The node is off already"))) {
+                halfOff.add(run);
+            }
             trial.judge.requireNamed(
                     trial.judge.sentShutdowns(trial.nodesOfCluster(run)),
                     String.join(" ", warnings),
                     "a warning of the next plan");
             trial.judge.requireNamed(
                     trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
-            findings.stream()
-                    .filter(finding ->
-                            finding.path("code").asText().equals(ApplicationCode.HALTED_ELSEWHERE_LATER.id()))
-                    .forEach(finding ->
-                            trial.world.leaveToPerson(finding.path("text").asText()));
         } else if (choice.equals("confirm")) {
             trial.judge.forced(run);
         } else if (choice.equals("proceed")) {
             trial.judge.proceeded(run);
         } else if (!HARMLESS.contains(choice)) {
             trial.judge.leftOut(run);
+            trial.judge.skipped(run, question.toString());
         }
         trial.judge.retried(run);
         Map<String, Object> values = new HashMap<>(Map.of("decision", choice, "comment", "simulated"));
@@ -339,12 +387,17 @@ final class Person {
                 stage.column(
                         "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'",
                         started.peek()));
-        if (trial.blows() > 0
-                && move("after " + end, List.of(INSIST)).isPresent()
-                && start(exercise.runbook(), exercise.values())) {
+        String move = trial.blows() == 0
+                ? ""
+                : move(end, "", false, List.of(INSIST, BY_HAND)).orElse("");
+        if (move.equals(INSIST) && start(exercise.runbook(), exercise.values())) {
             return true;
         }
         repair();
+        if (move.equals(BY_HAND)) {
+            trial.tell("the person puts everything back by hand");
+            trial.world.putBackByHand();
+        }
         stage.column("select distinct root_id from lease").forEach(run -> {
             trial.tell("an administrator releases the lock");
             new Desk(stage.port, "admin").post("/runs/%s/give-back".formatted(run), Map.of("reason", "checked"));

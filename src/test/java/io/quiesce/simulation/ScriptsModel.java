@@ -10,6 +10,9 @@ import io.quiesce.core.command.Target;
 import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,43 +20,34 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Three hosts of a stack from scripts. It borrows the names of Patroni's scripts, and answers as the manual says that
- * any stack must: two members are a quorum, and a drain or a close lasts through a reboot.
+ * A stack from scripts. It borrows the names of Patroni's scripts, or for a slow drain those of Pacemaker. It answers as
+ * the manual says that any stack must: a majority is a quorum, and a drain or a close lasts through a reboot.
  */
 final class ScriptsModel implements Model {
 
-    static final String INVENTORY =
-            """
-                - name: trio
-                  stack: patroni
-                  reboot: { patch: install-updates, needed: needs-reboot }
-                  nodes:
-            """
-                    + IntStream.rangeClosed(1, 3)
-                            .mapToObj(
-                                    """
-                    - name: pg-%1$d
-                      address: 127.0.0.1
-                      port: 1015%1$d
-                      power: { redfish: { url: "https://127.0.0.1:1025%1$d", user: admin, password-file: no-password } }
-            """
-                                            ::formatted)
-                            .collect(Collectors.joining());
-
     private static final String SERVICES = "services";
 
+    private static final Duration JOB = Duration.ofSeconds(30);
+
+    final String stack;
+
+    private final Shape shape;
     private final ScriptedCluster hosts;
+
+    /** When the last job of a node ends. A node without an entry takes new jobs. */
+    private final Map<String, Instant> idleFrom = new HashMap<>();
+
     private final Set<String> stopped = new TreeSet<>();
     private final Set<String> drained = new TreeSet<>();
     private List<String> skipped = List.of();
     private boolean isClosed;
 
-    ScriptsModel(Clock clock) {
-        hosts = new ScriptedCluster("trio", clock, "pg-1", "pg-2", "pg-3") {
+    ScriptsModel(Clock clock, Shape shape) {
+        this.shape = shape;
+        stack = shape.has(Shape.Trait.SLOW_DRAIN) ? "pacemaker" : "patroni";
+        hosts = new ScriptedCluster("scripted", clock, shape.nodes("pg-")) {
             @Override
             public void catchUp() {
                 stopped.removeIf(node -> !isUp(node));
@@ -65,13 +59,18 @@ final class ScriptsModel implements Model {
                         .ifPresent(call -> skipped = List.of(call.environment()
                                 .getOrDefault("QUIESCE_SKIPPED", "")
                                 .split(" ")));
-                return super.run(target, command);
+                int patches = changes("patch").size();
+                CommandResult result = super.run(target, command);
+                if (changes("patch").size() > patches) {
+                    idleFrom.remove(target.node());
+                }
+                return result;
             }
         };
         check("status", (node, line) -> status());
         check("last", (node, line) -> prints("pg-1 leads.", "node: pg-1: leader"));
         check("may-stop", (node, line) -> {
-            List<Hazard> hazards = needs(line.split("'")[1]);
+            List<Hazard> hazards = needs(nodes().stream().filter(line::contains).toList());
             return hazards.isEmpty()
                     ? prints("The others stay.")
                     : says(2, hazards.get(0).kind());
@@ -79,10 +78,15 @@ final class ScriptsModel implements Model {
         check(
                 "healthy",
                 (node, line) -> isMember(node) && !drained.contains(node) ? prints("Healthy.") : says(1, "Not yet."));
-        change("drain", drained::add);
+        check("drained", (node, line) -> hasJobs(node) ? says(1, "Jobs still run.") : prints("No job runs."));
+        change("drain", node -> {
+            drained.add(node);
+            idleFrom.putIfAbsent(node, clock.instant().plus(JOB));
+        });
         change("return", node -> {
             stopped.remove(node);
             drained.remove(node);
+            idleFrom.remove(node);
         });
         change("close", node -> isClosed = true);
         change("open", node -> isClosed = false);
@@ -91,7 +95,7 @@ final class ScriptsModel implements Model {
     }
 
     private void check(String script, BiFunction<String, String, CommandResult> answer) {
-        hosts.on("scripts/patroni/%s.py( .*)?".formatted(script), answer);
+        hosts.on("scripts/%s/%s.py( .*)?".formatted(stack, script), answer);
     }
 
     private void change(String script, Consumer<String> effect) {
@@ -106,19 +110,25 @@ final class ScriptsModel implements Model {
         return new Exited(code, Output.of(String.join("\n", lines) + "\n"), Output.EMPTY);
     }
 
+    private boolean hasJobs(String node) {
+        return shape.has(Shape.Trait.SLOW_DRAIN)
+                && !isClosed
+                && hosts.timeOn(node).isBefore(idleFrom.getOrDefault(node, Instant.MAX));
+    }
+
     private boolean isMember(String node) {
         return hosts.isUp(node) && !stopped.contains(node);
     }
 
     private CommandResult status() {
         if (isClosed) {
-            return says(2, "The cluster is closed.", "remedy: patroni-restart");
+            return says(2, "The cluster is closed.", "remedy: %s-restart".formatted(stack));
         }
         return nodes().stream()
                 .filter(node -> !skipped.contains(node) && (!isMember(node) || drained.contains(node)))
                 .findFirst()
-                .<CommandResult>map(
-                        node -> says(1, node + " is out.", "object: " + node, "remedy: patroni-start-host " + node))
+                .<CommandResult>map(node -> says(
+                        1, node + " is out.", "object: " + node, "remedy: %s-start-host %s".formatted(stack, node)))
                 .orElse(prints("All serve."));
     }
 
@@ -130,16 +140,25 @@ final class ScriptsModel implements Model {
     @Override
     public List<Exercise> exercises() {
         return List.of(
-                new Exercise("series", "patroni-rolling-reboot", Map.of("patch", true, "onlyNodes", "pg-1, pg-2")),
-                new Exercise("reboot", "patroni-reboot-host", Map.of("node", "pg-1", "patch", true)),
-                new Exercise("shutdown", "patroni-shutdown", Map.of()));
+                new Exercise(
+                        "series",
+                        stack + "-rolling-reboot",
+                        Map.of(
+                                "patch",
+                                true,
+                                "onlyNodes",
+                                shape.has(Shape.Trait.BATCHES) ? "pg-1, pg-2, pg-5" : "pg-1, pg-2")),
+                new Exercise("reboot", stack + "-reboot-host", Map.of("node", "pg-1", "patch", true)),
+                new Exercise("shutdown", stack + "-shutdown", Map.of()));
     }
 
     @Override
-    public List<Hazard> needs(String node) {
-        List<String> others =
-                nodes().stream().filter(other -> !other.equals(node)).toList();
-        if (!others.stream().allMatch(this::isMember)) {
+    public List<Hazard> needs(List<String> going) {
+        String node = going.get(0);
+        List<String> others = nodes().stream()
+                .filter(other -> !going.contains(other) && isMember(other))
+                .toList();
+        if (2 * others.size() <= nodes().size()) {
             return List.of(new Hazard("the quorum is lost", node, Excuse.NONE));
         }
         return drained.containsAll(others) ? List.of(new Hazard("no other node serves", node, Excuse.NONE)) : List.of();
@@ -147,6 +166,9 @@ final class ScriptsModel implements Model {
 
     @Override
     public List<Hazard> losses(String node) {
+        if (drained.contains(node) && hasJobs(node)) {
+            return List.of(new Hazard("jobs still run", node, Excuse.LEFT_OUT));
+        }
         return isClosed || drained.contains(node)
                 ? List.of()
                 : List.of(new Hazard("the node is in service", node, Excuse.LEFT_OUT));

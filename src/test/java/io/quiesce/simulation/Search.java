@@ -1,12 +1,11 @@
 package io.quiesce.simulation;
 
-import io.quiesce.simulation.Disturbance.Aim;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,11 +23,20 @@ final class Search {
     private final Stage stage;
     private final Predicate<Case> selection;
     private final Map<String, List<Trial>> failures = new TreeMap<>();
-    private final Set<String> explored = new HashSet<>();
+    private final SearchPlan plan = new SearchPlan();
+    private final Claims cases;
+    private final Claims forks;
+    private final Claims hazards;
+    private final Claims loneHazards;
     private final long begun = System.nanoTime();
     private int played;
 
-    Search(Stage stage, Predicate<Case> selection) {
+    /** @param shared the folder in which the JVMs note their work */
+    Search(Stage stage, Predicate<Case> selection, Path shared) {
+        this.cases = new Claims(shared.resolve("cases"));
+        this.forks = new Claims(shared.resolve("forks"));
+        this.hazards = new Claims(shared.resolve("hazards"));
+        this.loneHazards = new Claims(shared.resolve("lone-hazards"));
         this.stage = stage;
         this.selection = selection;
     }
@@ -36,13 +44,15 @@ final class Search {
     Trial play(Case next) {
         Trial trial = stage.play(next);
         played++;
+        cases.add(next.toString());
+        trial.caused.forEach(kinds -> kinds.forEach(kinds.size() == 1 ? loneHazards::add : hazards::add));
         List<String> kinds =
                 trial.violations.stream().map(Violation::kind).distinct().toList();
-        boolean isNew = kinds.stream().anyMatch(kind -> !failures.containsKey(next.subject() + ": " + kind));
+
         kinds.forEach(kind -> failures.computeIfAbsent(next.subject() + ": " + kind, any -> new ArrayList<>())
                 .add(trial));
         System.out.printf("simulation %4d s  %s %s%n", seconds(), next, kinds.isEmpty() ? "" : kinds);
-        if (isNew) {
+        if (!kinds.isEmpty()) {
             System.out.println(trial.story());
         }
         return trial;
@@ -51,118 +61,71 @@ final class Search {
     void seeds(Subject subject, int first, int count) {
         IntStream.range(first, first + count)
                 .mapToObj(seed -> new SeededCase(subject, seed))
-                .filter(selection)
+                .filter(this::claim)
                 .forEach(this::play);
     }
 
-    /** Tries each disturbance before each distinct change or wait, and each answer to each distinct question. */
+    /** Returns whether the case is selected, and no JVM has taken it yet. */
+    boolean claim(Case next) {
+        return selection.test(next) && cases.add(next.toString());
+    }
+
+    void everyShape(Subject subject) {
+        SearchPlan.everyShape(subject).stream().filter(this::claim).forEach(this::play);
+    }
+
+    /** Each JVM plays the undisturbed cases itself, to learn their moments. */
     void everyMoment(Subject subject) {
-        Model model = subject.newModel(stage.clock);
-        Set<List<Object>> tried = new HashSet<>();
-        // a series costs more, so it gets only what the runs for one node have left
-        model.allExercises().stream()
-                .filter(exercise -> !exercise.isOnBattery())
-                .sorted(Comparator.comparing(Exercise::isSeries))
-                .forEach(exercise -> everyMoment(subject, model, exercise, tried));
-        model.allExercises().stream()
-                .filter(Exercise::isOnBattery)
-                .forEach(exercise -> onBattery(subject, model, exercise));
-    }
-
-    /** Nobody is there to make a move, so each case is played once. */
-    private void onBattery(Subject subject, Model model, Exercise exercise) {
-        List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments.stream()
-                .filter(moment -> moment.isOnBattery && exercise.name().equals(Exercise.BATTERY))
-                .toList();
-        List<Moment> landmarks = moments.stream()
-                .filter(moment -> beginnings(moments).contains(moment) || moment.name.startsWith("Task_Survey"))
-                .toList();
-        for (Moment moment : moments) {
-            if (landmarks.contains(moment) || (subject != Subject.SITE && moment.suits(Aim.BATTERY))) {
-                String node = moment.nodeIn(model);
-                Case.disturbances(model).stream()
-                        .filter(each -> each.isTriedOnBattery(moment == landmarks.get(0)))
-                        .map(each -> new SingleCase(
-                                subject,
-                                exercise.name(),
-                                moment.name,
-                                each.name(),
-                                each.aim() == Aim.PEER ? model.peer(node) : node,
-                                List.of()))
-                        .filter(selection)
-                        .forEach(this::play);
-            }
-        }
-    }
-
-    private void everyMoment(Subject subject, Model model, Exercise exercise, Set<List<Object>> tried) {
-        Map<Object, Integer> visits = new HashMap<>();
-        List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments;
-        for (Moment moment : subject == Subject.SITE ? beginnings(moments) : moments) {
-            int visit = visits.merge(moment.kind(), 1, Integer::sum);
-            for (Disturbance disturbance : Case.disturbances(model)) {
-                boolean isPeer = disturbance.aim() == Aim.PEER;
-                String scope = isPerExercise(disturbance, moment, moments) ? exercise.name() : "";
-                if (moment.suits(disturbance.aim())
-                        && disturbance.aim() != Aim.BATTERY
-                        && (visit == 1 || (visit == 2 && isPeer && exercise.isSeries()))
-                        && (disturbance.aim() != Aim.RUN || isLandmark(moment, moments))
-                        && (subject != Subject.SITE
-                                || EnumSet.of(Aim.NODE, Aim.RUN).contains(disturbance.aim())
-                                || disturbance == Disturbance.ABORT)
-                        && (disturbance != Disturbance.ABORT_OF_SERIES || exercise.isSeries())
-                        && tried.add(List.of(moment.kind(), visit, disturbance.name(), scope))) {
-                    String node = isPeer ? model.peer(moment.nodeIn(model)) : moment.nodeIn(model);
-                    explore(new SingleCase(subject, exercise.name(), moment.name, disturbance.name(), node, List.of()));
-                }
-            }
-        }
-    }
-
-    /** The first change of each run. The steps of a site's clusters are searched with their own stacks. */
-    private static List<Moment> beginnings(List<Moment> moments) {
-        Set<String> runs = new HashSet<>();
-        return moments.stream()
-                .filter(moment -> moment.isChange() && runs.add(moment.run))
-                .toList();
-    }
-
-    /** Each runbook has its own plan, and its own way out of an abort. */
-    private static boolean isPerExercise(Disturbance disturbance, Moment moment, List<Moment> moments) {
-        return disturbance == Disturbance.ABORT
-                ? isLandmark(moment, moments)
-                        || moments.stream()
-                                .filter(Moment::isChange)
-                                .skip(1)
-                                .limit(1)
-                                .anyMatch(moment::equals)
-                : disturbance.aim() == Aim.PEER && moment.name.startsWith("Task_Approve");
-    }
-
-    /** Whether a run makes its first change here, waits for its time, or waits for a node that reboots. */
-    private static boolean isLandmark(Moment moment, List<Moment> moments) {
-        return moment.name.matches("(Task_RebootHosts.*|Task_RenewOldPlan-1)-waits")
-                || beginnings(moments).contains(moment);
+        SearchPlan.bases(subject).forEach(base -> plan.casesOf(play(base)).forEach(this::explore));
     }
 
     /** Plays a case, and then once more for each other move at each question that is new. */
     private void explore(SingleCase first) {
-        if (!selection.test(first)) {
+        if (!claim(first)) {
             return;
         }
         for (Person.Fork fork : play(first).person.forks) {
-            if (fork.before().size() < MAX_MOVES
-                    && !fork.key().startsWith("after")
-                    && explored.add(first.subject() + fork.key())) {
-                for (String move : fork.offered()) {
-                    if (!move.equals(Person.INSIST)) {
-                        List<String> moves = new ArrayList<>(fork.before());
-                        moves.addAll(List.of(move, Person.INSIST));
-                        explore(first.withMoves(moves));
-                    }
+            boolean isSearchedElsewhere = first.exerciseName().equals(Exercise.BATTERY)
+                    || (first.subject() == Subject.SITE && fork.isInChild());
+            if (fork.before().size() >= MAX_MOVES || isSearchedElsewhere) {
+                return;
+            }
+            for (String move : fork.offered()) {
+                if (!move.equals(Person.INSIST) && forks.add(key(first, fork, move))) {
+                    List<String> moves = new ArrayList<>(fork.before());
+                    moves.addAll(List.of(move, Person.INSIST));
+                    explore(first.withMoves(moves));
                 }
             }
         }
+    }
+
+    /** A wait, an abort or a retry in vain does the same whatever has failed. What can be done by hand depends on the shape. */
+    private static String key(SingleCase first, Person.Fork fork, String move) {
+        boolean isGeneral = Set.of(Person.LATER, Person.ABORT, "retry").contains(move);
+        return String.join(
+                " ",
+                (move.equals(Person.BY_HAND) ? first.shape() : first.subject()).toString(),
+                first.exerciseName().equals("shutdown") ? "cluster" : "node",
+                fork.place(),
+                isGeneral ? "" : fork.cause(),
+                move);
+    }
+
+    /** A hazard that only occurs with others would let one guard hide behind another. */
+    void assertEachHazardOccurredAlone() {
+        assertThat(loneHazards.all())
+                .as("the hazards that a disturbance has caused alone")
+                .containsAll(hazards.all());
+    }
+
+    /** Prints how many cases all JVMs have taken of each stack and exercise. */
+    void printCounts() {
+        cases.all().stream()
+                .map(name -> name.split("[+/]")[0] + "/" + name.split("/")[1])
+                .collect(Collectors.groupingBy(exercise -> exercise, TreeMap::new, Collectors.counting()))
+                .forEach((exercise, count) -> System.out.printf("simulation: %5d  %s%n", count, exercise));
+        System.out.printf("simulation: %5d  in all%n", cases.all().size());
     }
 
     /** Fails with the count of each kind of failure, and the shortest story of each. */
@@ -172,7 +135,7 @@ final class Search {
                 .map(kind -> describe(kind.getKey(), kind.getValue()))
                 .collect(Collectors.joining("\n\n", summary + "\n\n", ""));
         System.out.println("simulation: " + report);
-        if (played == 0 || !failures.isEmpty()) {
+        if (cases.all().isEmpty() || !failures.isEmpty()) {
             throw new AssertionError(report);
         }
     }

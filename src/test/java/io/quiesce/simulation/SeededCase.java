@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Several disturbances and moves, drawn from a seed. Each draw depends only on the seed and on what is drawn for, so a
+ * A cluster, several disturbances and moves, drawn from a seed. Each draw depends only on the seed and on what is drawn for, so a
  * replay does not depend on the order of parallel steps.
  */
 record SeededCase(Subject subject, int seed) implements Case {
@@ -15,6 +15,11 @@ record SeededCase(Subject subject, int seed) implements Case {
 
     private static final double MAX_RATE = 0.2;
     private static final int MAX_MOVES = 6;
+
+    @Override
+    public Shape shape() {
+        return pick(subject.shapes(), dice("shape"));
+    }
 
     @Override
     public Exercise exercise(Model model) {
@@ -28,6 +33,9 @@ record SeededCase(Subject subject, int seed) implements Case {
             return List.of();
         }
         Disturbance disturbance = pick(Case.disturbances(model), dice);
+        if (disturbance.aim() == Disturbance.Aim.PATCH && !moment.matches("Task_PatchHosts-\\d+")) {
+            return List.of();
+        }
         String aimed = disturbance.aim() == Disturbance.Aim.PEER ? model.peer(node) : node;
         return List.of(new Blow(disturbance, dice.nextInt(4) == 0 ? pick(model.nodes(), dice) : aimed));
     }

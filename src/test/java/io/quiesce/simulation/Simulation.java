@@ -3,7 +3,6 @@ package io.quiesce.simulation;
 import io.quiesce.Quiesce;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.StoryWire;
-import java.time.Duration;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,7 +15,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** The base of the simulation's tests. Its engine runs one step at a time, so that a case can be replayed. */
+/** The base of the simulation's tests. Its engine works on one step and one node at a time, so that a case can be replayed. */
 @SpringBootTest(
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -26,6 +25,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "quiesce.lab=true",
             "logging.level.io.quiesce=error",
             "quiesce.work.steps=1",
+            "quiesce.work.nodes=1",
             "quiesce.work.take-over=3650d"
         })
 @Import({StoryWire.class, MovableClock.AsPrimaryBean.class, Stage.StepWatch.class})
@@ -44,8 +44,6 @@ abstract class Simulation {
     @BeforeEach
     void setStage(ApplicationContext beans, @LocalServerPort int port) {
         stage = new Stage(beans, port, INVENTORY);
-        // the engine's clock was reset after the last test
-        stage.clock.putForward(Duration.ofSeconds(1));
     }
 
     /** All engines of the JVM share Camunda's clock. */

@@ -1,11 +1,13 @@
 package io.quiesce.simulation;
 
 import io.quiesce.Part;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The whole search. The options are described in docs/development/simulation.md. */
 @Tag(Part.SIMULATION)
@@ -15,40 +17,38 @@ class SimulationIT extends Simulation {
     private static final int SEEDS = 15;
 
     @Test
-    void findsNoViolation() {
+    void findsNoViolation(@TempDir Path own) {
         Pattern only = Pattern.compile(System.getProperty("simulation.only", ""));
+        Path shared = Path.of(System.getProperty("simulation.shared", own.toString()));
         Search search =
-                new Search(stage, played -> only.matcher(played.toString()).find());
+                new Search(stage, played -> only.matcher(played.toString()).find(), shared);
         String replay = System.getProperty("simulation.replay", "");
         int moreSeeds = Integer.getInteger("simulation.seeds", 0);
-        List<Subject> all = subjects();
-        int jvms = Integer.getInteger("simulation.jvms", 1);
-        List<Subject> subjects = all.stream()
-                .filter(subject -> all.indexOf(subject) % jvms == share())
-                .toList();
-        if (subjects.isEmpty() || (share() > 0 && !replay.isEmpty())) {
-            return;
-        }
+        List<Subject> subjects = subjects();
 
         if (!replay.isEmpty()) {
             Stream.of(replay.split(","))
-                    .forEach(text ->
-                            System.out.println(search.play(Case.parse(text)).story()));
+                    .map(Case::parse)
+                    .filter(search::claim)
+                    .forEach(each -> System.out.println(search.play(each).story()));
         } else if (moreSeeds > 0) {
-            int each = (moreSeeds + all.size() - 1) / all.size();
+            int each = (moreSeeds + subjects.size() - 1) / subjects.size();
             subjects.forEach(
                     subject -> search.seeds(subject, Integer.getInteger("simulation.first-seed", SEEDS), each));
         } else {
             subjects.forEach(search::everyMoment);
+            subjects.forEach(search::everyShape);
             subjects.forEach(subject -> search.seeds(subject, 0, SEEDS));
         }
 
+        search.printCounts();
         search.assertClean();
-    }
-
-    /** Which of the JVMs this is. */
-    int share() {
-        return 0;
+        if (replay.isEmpty()
+                && moreSeeds == 0
+                && only.pattern().isEmpty()
+                && subjects.size() == Subject.values().length) {
+            search.assertEachHazardOccurredAlone();
+        }
     }
 
     private static List<Subject> subjects() {

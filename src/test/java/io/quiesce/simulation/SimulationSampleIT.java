@@ -1,7 +1,13 @@
 package io.quiesce.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A fixed sample of the search. {@link SimulationIT} is the whole of it. */
 class SimulationSampleIT extends Simulation {
@@ -13,12 +19,19 @@ class SimulationSampleIT extends Simulation {
             "hosts/reboot/Task_HaltApplications-1/command-stalls/db-1/skip/skip/insist",
             "ceph/stop/Task_SwitchOnHosts-1/hangs/ce-1/skip/insist",
             "hosts/seed/2",
+            "ovs/stop-server/Task_StartVirtualMachines-1/peer-dies/ovs-m2",
+            "hosts+3+peer-health/reboot",
+            "hosts+hooks/series/Task_HaltApplications-1/command-fails/db-1/abandon/skip/insist",
+            "hosts+single-copy/reboot/Task_PatchHosts-1/application-moves/db-1",
+            "scripts+4+hooks+slow-drain/reboot",
+            "hosts/reboot/Task_ApprovePlan-1/dies/db-1/skip/skip/insist",
+            "hosts/reboot/Task_HaltApplications-1/hangs-in-shutdown/db-1/skip/skip/insist",
             "hosts/battery-with-late-run",
             "hosts/reboot/Task_PatchHosts-1/power-runs-out-in-patch/db-1",
             "scripts/battery/Task_ActByCommand-2/dies/pg-2",
             "hosts/later/Task_RenewOldPlan-1-waits/power-fails/db-1",
-            "vcs/hooks/Task_ActByCommand-1/dies/vb-2/abandon/insist",
-            "vxvm/hooks/Task_ActByCommand-1/engine-dies/vb-2",
+            "vcs+hooks/reboot/Task_ActByCommand-1/dies/vb-2/abandon/insist",
+            "vxvm+hooks/reboot/Task_ActByCommand-1/engine-dies/vb-2",
             "scripts/reboot/Task_PatchHosts-1/power-fails/pg-1",
             "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",
             "ceph/reboot/Task_StopOsds-1/power-fails/ce-1",
@@ -26,11 +39,22 @@ class SimulationSampleIT extends Simulation {
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 
     @Test
-    void findsNoViolation() {
-        Search search = new Search(stage, any -> true);
+    void findsNoViolation(@TempDir Path folder) {
+        Search search = new Search(stage, any -> true, folder);
 
         CASES.stream().map(Case::parse).forEach(search::play);
 
         search.assertClean();
+    }
+
+    @Test
+    void replaysACaseToTheMillisecond() {
+        Case played = Case.parse("ovs/reboot/Task_PatchHosts-1/peer-dies/ovs-m2");
+
+        String story = stage.play(played).story();
+        Instant end = stage.clock.instant();
+
+        assertThat(stage.play(played).story()).isEqualTo(story).contains("DISTURBANCE");
+        assertThat(Duration.between(end, stage.clock.instant())).isEqualTo(Duration.ofHours(1));
     }
 }

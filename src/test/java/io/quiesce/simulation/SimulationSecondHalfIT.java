@@ -1,10 +1,4 @@
 package io.quiesce.simulation;
 
-/** Lets Maven give every other stack to a second JVM. */
-class SimulationSecondHalfIT extends SimulationIT {
-
-    @Override
-    int share() {
-        return 1;
-    }
-}
+/** Lets Maven start a second JVM, which takes the cases that the first one has not claimed. */
+class SimulationSecondHalfIT extends SimulationIT {}

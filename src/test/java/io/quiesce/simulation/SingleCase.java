@@ -7,16 +7,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One disturbance at one moment of an exercise, and the person's moves before the repair. */
-record SingleCase(
-        Subject subject, String exerciseName, String moment, String disturbance, String node, List<String> moves)
+record SingleCase(Shape shape, String exerciseName, String moment, String disturbance, String node, List<String> moves)
         implements Case {
 
-    static SingleCase undisturbed(Subject subject, String exercise) {
-        return new SingleCase(subject, exercise, "", "", "", List.of());
+    static SingleCase undisturbed(Shape shape, String exercise) {
+        return new SingleCase(shape, exercise, "", "", "", List.of());
     }
 
     SingleCase withMoves(List<String> others) {
-        return new SingleCase(subject, exerciseName, moment, disturbance, node, others);
+        return new SingleCase(shape, exerciseName, moment, disturbance, node, others);
     }
 
     @Override
@@ -46,7 +45,7 @@ record SingleCase(
 
     @Override
     public String toString() {
-        return Stream.concat(Stream.of(subject.toString(), exerciseName, moment, disturbance, node), moves.stream())
+        return Stream.concat(Stream.of(shape.toString(), exerciseName, moment, disturbance, node), moves.stream())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("/"));
     }

@@ -20,8 +20,8 @@ final class SiteModel implements Model {
 
     SiteModel(Clock clock) {
         site = new ScriptedCluster("campus", clock);
-        clients = new HostsModel(clock);
-        parts = List.of(clients, new CephModel(clock), new OpenVStorageModel(clock));
+        clients = new HostsModel(clock, Subject.HOSTS.usualShape());
+        parts = List.of(clients, new CephModel(clock, false), new OpenVStorageModel(clock, Subject.OVS.usualShape()));
     }
 
     @Override
@@ -43,8 +43,8 @@ final class SiteModel implements Model {
     }
 
     @Override
-    public List<Hazard> needs(String node) {
-        return partOf(node).needs(node);
+    public List<Hazard> needs(List<String> going) {
+        return partOf(going.get(0)).needs(going);
     }
 
     /** A host that somebody switches on again after its shutdown is not the site's fault. */

@@ -82,6 +82,7 @@ final class Stage {
     }
 
     Trial play(Case played) {
+        clock.standStill();
         ups.restartEngine();
         clock.putForward(Duration.ofSeconds(1));
         Trial trial = new Trial(this, played);
@@ -126,17 +127,11 @@ final class Stage {
         time.runUntil(() -> !beans.getBean(ClusterStatus.class).isBeingChecked(cluster));
     }
 
-    /** @param renamed the node that gets another name; empty for the usual inventory */
-    void saveInventory(String renamed) {
-        inventory.save(renamed);
-        beans.getBean(InventoryPoll.class).poll();
-        beans.getBean(InventoryPoll.class).poll();
-    }
-
-    void useHooks(boolean wanted) {
-        if (inventory.hasHooks != wanted) {
-            inventory.hasHooks = wanted;
-            saveInventory("");
+    /** @param renamed the node that gets another name; empty for none */
+    void saveInventory(Model model, Shape shape, String renamed) {
+        if (inventory.save(model, shape, renamed)) {
+            beans.getBean(InventoryPoll.class).poll();
+            beans.getBean(InventoryPoll.class).poll();
         }
     }
 

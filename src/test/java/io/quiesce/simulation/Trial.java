@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One case as it is played, and afterwards its result. The test's thread and the one step at work take turns in it. */
@@ -36,6 +37,9 @@ final class Trial {
     /** The names of the disturbances so far. */
     final List<String> struck = new CopyOnWriteArrayList<>();
 
+    /** For each disturbance, the kinds of hazard that it caused. */
+    final List<Set<String>> caused = new ArrayList<>();
+
     /** The node that the inventory calls otherwise. No scripted host answers to that name. */
     volatile String renamed = "";
 
@@ -45,20 +49,20 @@ final class Trial {
     private final Map<String, Integer> visits = new HashMap<>();
     private final Map<String, String> visitOfWork = new HashMap<>();
     private final Set<String> polled = new HashSet<>();
-    /** The runs that have begun and are no plan-only or status runs, each with its node. */
-    private final Map<String, String> active = new LinkedHashMap<>();
+    /** The runs that have begun and are no plan-only or status runs, each with its node or batch. */
+    private final Map<String, List<String>> active = new LinkedHashMap<>();
 
     private final Map<String, List<String>> toBeNamed = new LinkedHashMap<>();
     private final Map<String, List<String>> toBeSummarised = new HashMap<>();
     private StepRound step = StepRound.NONE;
+    private Runnable delayed = () -> {};
     private int blows;
-    private boolean hasHooks;
 
     Trial(Stage stage, Case played) {
         this.stage = stage;
         this.played = played;
         this.begun = stage.clock.instant();
-        this.world = new World(played.subject().newModel(stage.clock));
+        this.world = new World(played.shape().newModel(stage.clock));
         this.blackout = new Blackout(stage, this);
         this.judge = new Judge(world, blackout, this::seriesOf, this::report);
         this.wire = new Wire(world, judge, stage.clock, this::tell, this::changed);
@@ -66,10 +70,10 @@ final class Trial {
     }
 
     void play() {
-        Exercise exercise = played.exercise(world.model);
-        hasHooks = exercise.name().equals(Exercise.HOOKS);
-        stage.useHooks(hasHooks);
+        Exercise exercise = played.exercise(world.model).in(played.shape());
+        stage.saveInventory(world.model, played.shape(), "");
         exercise.arrange().run();
+        tell("the cluster is " + played.shape());
         try {
             person.work(exercise);
         } catch (RuntimeException | AssertionError e) {
@@ -81,6 +85,10 @@ final class Trial {
         }
     }
 
+    Moment lastMoment() {
+        return moments.get(moments.size() - 1);
+    }
+
     int blows() {
         return blows;
     }
@@ -88,16 +96,17 @@ final class Trial {
     // Moments
 
     void stepBegins(StepContext context) {
+        stage.clock.tick();
         wire.catchUp();
         String run = context.runId();
         if (!run.equals(step.run())) {
             judgeEnds();
         }
         boolean isReal = active.containsKey(run) || isReal(run);
-        String node = isReal ? active.computeIfAbsent(run, this::nodeOf) : "";
+        List<String> batch = isReal ? active.computeIfAbsent(run, this::batchOf) : List.of();
         String identity = context.step() + new TreeMap<>(context.inputs());
         String purpose = context.step() + context.inputs().getOrDefault("command", "");
-        step = new StepRound(run, node, context.step(), identity);
+        step = new StepRound(run, batch, context.step(), identity);
         if (isReal && !visitOfWork.containsKey(context.workId())) {
             visitOfWork.put(context.workId(), visit(context.step()));
             reach(visitOfWork.get(context.workId()), purpose, run, false);
@@ -117,27 +126,37 @@ final class Trial {
     }
 
     private void reach(String moment, String purpose, String run, boolean isWait) {
-        String node = active.computeIfAbsent(run, this::nodeOf);
+        List<String> batch = active.computeIfAbsent(run, this::batchOf);
+        String node = batch.isEmpty() ? "" : batch.get(0);
         moments.add(new Moment(moment, purpose, run, node, isWait, world.model.allOutages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
-        moments.get(moments.size() - 1).isOnBattery = blackout.isOn();
+        lastMoment().isOnBattery = blackout.isOn();
         blackout.atMoment();
+        delayed.run();
+        delayed = () -> {};
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
                         .formatted(moment, blow.disturbance().name(), blow.node()));
                 struck.add(blow.disturbance().name());
+                List<Hazard> before = world.hazards(batch);
+                stage.clock.tick();
                 blow.disturbance().action().accept(this, blow.node());
+                stage.clock.tick();
                 wire.catchUp();
+                caused.add(world.hazards(batch).stream()
+                        .filter(hazard -> !before.contains(hazard))
+                        .map(Hazard::kind)
+                        .collect(Collectors.toSet()));
             }
         }
     }
 
     private void changed(String node, String change) {
         tell("%s: %s (%s)".formatted(node, change, step.step()));
-        moments.get(moments.size() - 1).changed(node, change);
+        lastMoment().changed(node, change);
         blackout.changed(node, change);
-        if (hasHooks
+        if (played.shape().has(Shape.Trait.HOOKS)
                 && change.matches("(patch|reboot) .*")
                 && !world.clusterOf(node).depooled().contains(node)
                 && !judge.isLeftOut(step.run())) {
@@ -161,9 +180,8 @@ final class Trial {
                 .get(0);
     }
 
-    private String nodeOf(String run) {
-        String key = businessKey(run);
-        return key.contains("/") ? key.split("[/,]")[1] : "";
+    private List<String> batchOf(String run) {
+        return Stream.of(businessKey(run).split("/|, ?")).skip(1).toList();
     }
 
     private String seriesOf(String run) {
@@ -178,13 +196,14 @@ final class Trial {
         List<String> running = stage.column("select id_ from act_ru_execution where id_ = root_proc_inst_id_");
         for (String run : List.copyOf(active.keySet())) {
             if (!running.contains(run)) {
-                String node = active.remove(run);
+                List<String> batch = active.remove(run);
                 String end = String.join(
                         "",
                         stage.column(
                                 "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'", run));
-                tell("the run %sends at %s".formatted(node.isEmpty() ? "" : "for " + node + " ", end));
-                List<String> nodes = node.isEmpty() ? nodesOf(run, end) : List.of(node);
+                tell("the run %sends at %s"
+                        .formatted(batch.isEmpty() ? "" : "for " + String.join(", ", batch) + " ", end));
+                List<String> nodes = batch.isEmpty() ? nodesOf(run, end) : batch;
                 Judge.Ending ending = new Judge.Ending(run, end, nodes, wire.busyFor(run));
                 toBeNamed.put(run, judge.ended(ending));
                 toBeSummarised.put(run, judge.seenDown(ending).isEmpty() ? List.of() : List.of(" node"));
@@ -195,7 +214,7 @@ final class Trial {
     private List<String> nodesOf(String run, String end) {
         return end.equals("End_NodesAreRebooted")
                 ? stage.column("select child_id from child_run where parent_id = ?", run).stream()
-                        .map(this::nodeOf)
+                        .flatMap(child -> batchOf(child).stream())
                         .toList()
                 : nodesOfCluster(run);
     }
@@ -241,6 +260,12 @@ final class Trial {
                 .toList();
     }
 
+    /** The application is down for one step, so that a halt does not find it. */
+    void restartApplication(String node) {
+        world.byOthers(() -> world.crash(node));
+        delayed = () -> world.byOthers(() -> world.startWorkloads(node));
+    }
+
     // Disturbances that go through the product
 
     void hold(String node) {
@@ -258,10 +283,10 @@ final class Trial {
     }
 
     void renameInInventory(String node) {
-        stage.saveInventory(node);
+        stage.saveInventory(world.model, played.shape(), node);
         renamed = node;
         world.atRepair(() -> {
-            stage.saveInventory("");
+            stage.saveInventory(world.model, played.shape(), "");
             renamed = "";
         });
     }

@@ -8,13 +8,15 @@ import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.ScriptedVxvm;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Two CVM nodes. Without a monitor, each exports the disk with one mirror of the volumes. Under VCS they share their
+ * CVM nodes. Without a monitor, each exports the disk with one mirror of the volumes. Under VCS they share their
  * disks. Nothing joins, mounts or starts by itself after a boot.
  */
 final class VeritasModel implements Model {
@@ -33,14 +35,14 @@ final class VeritasModel implements Model {
         hosts.resyncAfterCrashes(Duration.ofMinutes(1));
     }
 
-    static VeritasModel withoutMonitor(Clock clock) {
-        ScriptedVxvm hosts = new ScriptedVxvm(clock);
+    static VeritasModel withoutMonitor(Clock clock, Shape shape) {
+        ScriptedVxvm hosts = new ScriptedVxvm(clock, shape.nodes("vb-"));
         hosts.disks().exportByNodes(Duration.ofSeconds(20));
         return new VeritasModel(hosts, "/data");
     }
 
-    static VeritasModel underVcs(Clock clock) {
-        return new VeritasModel(new ScriptedVcs(clock), ScriptedVcs.MOUNT);
+    static VeritasModel underVcs(Clock clock, Shape shape) {
+        return new VeritasModel(new ScriptedVcs(clock, shape.nodes("vb-")), ScriptedVcs.MOUNT);
     }
 
     @Override
@@ -62,12 +64,21 @@ final class VeritasModel implements Model {
     }
 
     @Override
-    public List<Hazard> needs(String node) {
+    public Optional<String> roleOf(String node) {
+        return Optional.of("member");
+    }
+
+    @Override
+    public List<Hazard> needs(List<String> going) {
+        String node = going.get(0);
+        List<String> members = nodes().stream()
+                .filter(each -> !each.equals(node) && hosts.isMember(each))
+                .toList();
         String other = peer(node);
-        if (!hosts.isMember(other)) {
+        if (members.isEmpty()) {
             return List.of(new Hazard("no other member remains", other, Excuse.NONE));
         }
-        if (hosts.disks().current().contains(other)) {
+        if (members.stream().anyMatch(hosts.disks().current()::contains)) {
             return List.of();
         }
         return hosts.disks().isExported() || !hosts.disks().current().contains(node)
@@ -87,6 +98,21 @@ final class VeritasModel implements Model {
     public List<String> drains(String change, String node, String line) {
         boolean switchesAway = change.startsWith("switch ") && !change.endsWith(node);
         return switchesAway || change.matches("(halt|offline|(forced-)?unmount) .*") ? List.of(node) : List.of();
+    }
+
+    @Override
+    public List<Hazard> againstLeave(String node) {
+        List<Hazard> hazards = new ArrayList<>();
+        if (hosts.has(node, Fault.JOURNAL_HELD)
+                || hosts.has(node, Fault.KERNEL_OPENER)
+                || hosts.isMounted(node)
+                || (node.equals(HOME) && hosts.runs(BATCH))) {
+            hazards.add(new Hazard("a shared volume is open", node, Excuse.NONE));
+        }
+        if (hosts.anyHas(Fault.OTHER_RECONFIGURATION) || hosts.has(node, Fault.FENCING)) {
+            hazards.add(new Hazard("the membership is changing", node, Excuse.NONE));
+        }
+        return hosts.isMember(node) ? hazards : List.of();
     }
 
     @Override
@@ -167,19 +193,37 @@ final class VeritasModel implements Model {
     public List<Disturbance> disturbances() {
         // a node that is back before the first probe after its leave looks like one that is slow to leave
         Disturbance joins = new Disturbance("joins", Aim.NODE, (trial, node) -> {
-            if (!trial.moments.get(trial.moments.size() - 1).name.matches("Task_LeaveCluster-.*-waits")) {
+            if (!trial.lastMoment().name.matches("Task_LeaveCluster-.*-waits")) {
                 trial.world.byOthers(() -> ((VeritasModel) trial.world.model).join(node));
             }
         });
         return hosts instanceof ScriptedVcs
-                ? List.of(
-                        joins,
-                        Disturbance.fault(Fault.MOUNT_HELD, Aim.NODE),
-                        Disturbance.fault(Fault.JOIN_REFUSED, Aim.NODE))
-                : List.of(
-                        joins,
-                        Disturbance.onWorld("peer-disk-fails", Aim.PEER, VeritasModel::failDisk),
-                        Disturbance.fault(Fault.BRIEF_RESYNC, Aim.PEER));
+                ? Disturbance.withLasting(
+                        List.of(
+                                joins,
+                                Disturbance.fault(Fault.MOUNT_HELD, Aim.NODE),
+                                Disturbance.fault(Fault.FENCING, Aim.GUARD)),
+                        Fault.JOIN_REFUSED,
+                        Fault.GROUP_DOES_NOT_STOP,
+                        Fault.MOUNT_LOCKED,
+                        Fault.GAB_PORTS_OPEN,
+                        Fault.CFS_DOES_NOT_STOP)
+                : Disturbance.withLasting(
+                        List.of(
+                                joins,
+                                Disturbance.onWorld("peer-disk-fails", Aim.PEER, VeritasModel::failDisk),
+                                Disturbance.fault(Fault.BRIEF_RESYNC, Aim.PEER),
+                                Disturbance.fault(Fault.COUNTS_LEAVER, Aim.PEER),
+                                Disturbance.fault(Fault.JOURNAL_HELD, Aim.GUARD),
+                                Disturbance.fault(Fault.KERNEL_OPENER, Aim.GUARD),
+                                Disturbance.fault(Fault.OTHER_RECONFIGURATION, Aim.GUARD),
+                                Disturbance.fault(Fault.LATE_RECONFIGURATION, Aim.GUARD)),
+                        Fault.MASTER_BUSY,
+                        Fault.REOPENED_AT_LEAVE,
+                        Fault.STALE_REASON,
+                        Fault.RESYNC,
+                        Fault.SLOW_RESYNC,
+                        Fault.JOIN_TOO_EARLY);
     }
 
     private static void failDisk(World world, String node) {

@@ -11,6 +11,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Superseded;
+import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +65,7 @@ final class Wire implements CommandRunner {
     private final Consumer<String> story;
     private final BiConsumer<String, String> effects;
     private final Set<Mishap> armed = EnumSet.noneOf(Mishap.class);
-    private final Map<String, Job> jobs = new HashMap<>();
+    private final Map<String, Job> jobs = new LinkedHashMap<>();
     /** The results of the changes that never reached the scripted hosts, by their ids. */
     private final Map<String, CommandResult> results = new HashMap<>();
 
@@ -122,7 +124,9 @@ final class Wire implements CommandRunner {
         boolean isPower = command.kind() == Command.Kind.POWER;
         ScriptedCluster cluster = world.clusterOf(target.node());
         judge.probed(target.node());
-        if (isPower ? command.line().matches("power (state|uuid)") : !cluster.isUp(target.node())) {
+        if (isPower
+                ? command.line().matches("power (state|uuid)")
+                : !cluster.isUp(target.node()) || cluster.has(target.node(), Fault.UNREACHABLE)) {
             return cluster.run(target, command);
         }
         if (command.kind() == Command.Kind.READ) {
@@ -190,9 +194,6 @@ final class Wire implements CommandRunner {
             judge.effect(sending, target.node(), change);
         }
         if (changes.size() > before) {
-            if (!cluster.isUp(target.node()) && judge.isLeftOut(sending.step().run())) {
-                world.disownWorkloads(target.node());
-            }
             world.ascribeTo(sending.step().run());
             if (isPatch(command) && armed.remove(Mishap.STARTS_WORKLOADS)) {
                 world.byOthers(() -> world.startWorkloads(target.node()));

@@ -1,11 +1,15 @@
 package io.quiesce.simulation;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +22,8 @@ import java.util.stream.Stream;
 final class World {
 
     private static final Command POWER_STATE = Command.power("tick", "power state", Duration.ofSeconds(1));
+
+    static final String COUNT_MEMBERS = "count-members";
 
     final Model model;
 
@@ -38,6 +44,31 @@ final class World {
 
     World(Model model) {
         this.model = model;
+        model.hosts().on(COUNT_MEMBERS, (node, line) -> countMembers(node));
+    }
+
+    /** A health line that sees its peers, as a check of replication does. */
+    private Exited countMembers(String asked) {
+        if (clusterOf(asked).has(asked, Fault.UNHEALTHY)) {
+            return new Exited(2, Output.of("CRITICAL - no database\n"), Output.EMPTY);
+        }
+        long missing = model.nodes().stream()
+                .filter(node -> !isUp(node)
+                        || model.outages().stream()
+                                .anyMatch(outage -> outage.node().equals(node)))
+                .count();
+        return new Exited(missing == 0 ? 0 : 1, Output.of(missing + " members are missing\n"), Output.EMPTY);
+    }
+
+    /** @param batch empty for a run of the whole cluster */
+    List<Hazard> hazards(List<String> batch) {
+        List<Hazard> all = new ArrayList<>(batch.isEmpty() ? List.of() : model.needs(batch));
+        for (String node : batch.isEmpty() ? model.nodes() : batch) {
+            all.addAll(model.losses(node));
+            all.addAll(model.againstStart(node));
+            all.addAll(model.againstLeave(node));
+        }
+        return all;
     }
 
     ScriptedCluster clusterOf(String node) {
@@ -72,23 +103,6 @@ final class World {
         startedAgain.keySet().removeAll(now);
         now.stream().filter(foreignAtPatch::contains).forEach(foreign::add);
         now.stream().filter(outage -> !foreign.contains(outage)).forEach(outage -> ours.putIfAbsent(outage, run));
-    }
-
-    /** What dies with its node because a person has skipped its halt is that person's to start. */
-    void disownWorkloads(String node) {
-        model.allOutages().stream()
-                .filter(outage -> outage.isWorkload() && outage.node().equals(node) && !ours.containsKey(outage))
-                .forEach(foreign::add);
-    }
-
-    /** A plan says that it leaves the start of some applications to a person, since they may have moved. */
-    void leaveToPerson(String sentence) {
-        List.copyOf(ours.keySet()).stream()
-                .filter(outage -> outage.isWorkload() && sentence.contains(outage.toString()))
-                .forEach(outage -> {
-                    ours.remove(outage);
-                    foreign.add(outage);
-                });
     }
 
     /** Does something behind the back of Quiesce. */
@@ -130,6 +144,13 @@ final class World {
         ascribeTo(run);
     }
 
+    void stopDeafGuests(String run) {
+        model.nodes().stream()
+                .filter(node -> clusterOf(node).has(node, Fault.DEAF_GUESTS))
+                .forEach(this::crash);
+        ascribeTo(run);
+    }
+
     void patched(String node) {
         foreign.stream().filter(outage -> outage.node().equals(node)).forEach(foreignAtPatch::add);
     }
@@ -148,6 +169,14 @@ final class World {
     /** Grows whenever somebody else changes the cluster. */
     int foreignChanges() {
         return foreignChanges;
+    }
+
+    /** Grows whenever anybody changes the cluster. */
+    int allChanges() {
+        return foreignChanges
+                + model.clusters().stream()
+                        .mapToInt(cluster -> Set.copyOf(cluster.changes()).size())
+                        .sum();
     }
 
     // Disturbances
@@ -186,11 +215,27 @@ final class World {
     }
 
     void fault(String node, Fault fault) {
+        clusterOf(node).fault(node, fault);
+        fixAtRepair(node, fault);
+    }
+
+    void fixAtRepair(String node, Fault fault) {
         ScriptedCluster cluster = clusterOf(node);
-        cluster.fault(node, fault);
         atRepair(() -> {
             if (cluster.has(node, fault)) {
                 cluster.fix(node, fault);
+            }
+        });
+    }
+
+    /** If Quiesce has tried a reboot under this fault, the person reboots the node once more. */
+    void spoilReboot(String node, Fault fault) {
+        ScriptedCluster cluster = clusterOf(node);
+        int reboots = Collections.frequency(cluster.changes("reboot"), node);
+        fault(node, fault);
+        atRepair(() -> {
+            if (Collections.frequency(cluster.changes("reboot"), node) > reboots) {
+                byOthers(() -> rebootOrSwitchOn(node));
             }
         });
     }
@@ -213,6 +258,21 @@ final class World {
             }
         });
         byOthers(() -> model.allOutages().stream().filter(foreign::contains).forEach(model::restore));
+    }
+
+    /** Moves an only copy, if one is stopped. */
+    void moveByHand() {
+        model.moveByHand().ifPresent(move -> {
+            byOthers(move);
+            startedAgain.clear();
+        });
+    }
+
+    /** Puts back what a person can put back without Quiesce. */
+    void putBackByHand() {
+        moveByHand();
+        byOthers(() -> model.nodes().stream().filter(this::isOff).forEach(this::rebootOrSwitchOn));
+        byOthers(() -> model.outages().forEach(model::restore));
     }
 
     /** What keeps the cluster from being as it was at the start. */

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final List<String> masters = new ArrayList<>(MASTERS);
     private final List<String> volumeOwners = new ArrayList<>(STORAGE_NODES);
     private final Map<String, String> homesOfGuests =
-            new HashMap<>(Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3"));
+            new TreeMap<>(Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3"));
 
     /** The node whose volume each guest uses. */
     private final Map<String, String> volumesOfGuests = new HashMap<>(homesOfGuests);
@@ -113,7 +114,25 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     public synchronized void leaveOnlyEmptyMasters() {
         homesOfGuests.clear();
         volumeOwners.clear();
-        masters.addAll(List.of("ovs-e1", "ovs-e2"));
+        setMasters(5);
+    }
+
+    /** Makes extra nodes masters, ovs-e2 first, until there are this many. */
+    public synchronized void setMasters(int count) {
+        masters.addAll(List.of("ovs-e1", "ovs-e2").subList(5 - count, 2));
+    }
+
+    public synchronized List<String> masters() {
+        return List.copyOf(masters);
+    }
+
+    public synchronized List<String> volumeOwners() {
+        return List.copyOf(volumeOwners);
+    }
+
+    /** Starts a guest that has not written anything yet. */
+    public synchronized void startIdle(String guest) {
+        super.startWorkload(guest);
     }
 
     public synchronized void setHasVolume(String node, boolean hasVolume) {

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The hosts of {@link ScriptedVxvm} under VCS. The parallel groups cvm and data_mnt control the membership and /data. The
@@ -29,7 +30,11 @@ public final class ScriptedVcs extends ScriptedVxvm {
     private String databaseType = "Oracle";
 
     public ScriptedVcs(Clock clock) {
-        super(clock);
+        this(clock, "vb-1", "vb-2");
+    }
+
+    public ScriptedVcs(Clock clock, String... nodes) {
+        super(clock, nodes);
         on(".*ask programs .*", (node, line) -> prints(new Framed().part("programs", resourceTypes())));
         on(".*\nhagrp -(online|offline|switch) \\S+ -(sys|to) \\S+\\s*", (node, line) -> {
             String[] words = line.substring(line.lastIndexOf("hagrp -")).strip().split(" ");
@@ -195,10 +200,16 @@ public final class ScriptedVcs extends ScriptedVxvm {
         return """
                 %1$s Frozen global %2$d
                 %1$s Parallel global %3$d
-                %1$s SystemList global vb-1 0 vb-2 1
+                %1$s SystemList global %4$s
                 %1$s TFrozen global 0
                 """
-                .formatted(group, frozen.contains(group) ? 1 : 0, group.equals(DATABASE) ? 0 : 1);
+                .formatted(
+                        group,
+                        frozen.contains(group) ? 1 : 0,
+                        group.equals(DATABASE) ? 0 : 1,
+                        nodes().stream()
+                                .map(node -> node + " " + nodes().indexOf(node))
+                                .collect(Collectors.joining(" ")));
     }
 
     private String resourceTypes() {

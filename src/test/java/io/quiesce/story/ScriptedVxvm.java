@@ -43,7 +43,11 @@ public class ScriptedVxvm extends ScriptedCluster {
     private int resyncs;
 
     public ScriptedVxvm(Clock clock) {
-        super("vx", clock, "vb-1", "vb-2");
+        this(clock, "vb-1", "vb-2");
+    }
+
+    public ScriptedVxvm(Clock clock, String... nodes) {
+        super("vx", clock, nodes);
         application("batch", "vb-2");
         on(".*ask summary .*", (node, line) -> answer(node, monitor(new Framed(), node)));
         on(".*ask nodestate .*", (node, line) -> answer(node, new Framed().part("nodestate", nodeState(node))));
@@ -208,8 +212,8 @@ public class ScriptedVxvm extends ScriptedCluster {
         lastLeave = timeOn(node);
         reconfigurations++;
         members.forEach(survivor -> {
-            master = survivor;
-            primary = survivor;
+            master = isMember(master) ? master : survivor;
+            primary = isMember(primary) ? primary : survivor;
         });
     }
 
@@ -287,7 +291,8 @@ public class ScriptedVxvm extends ScriptedCluster {
             return "state: out of cluster\n" + reasonLine;
         }
         int mask = seenBy(node).stream().mapToInt(member -> 1 << id(member)).sum();
-        int joiners = anyHas(Fault.OTHER_RECONFIGURATION) || anyHas(Fault.LATE_RECONFIGURATION) ? 4 : 0;
+        int joiners =
+                anyHas(Fault.OTHER_RECONFIGURATION) || anyHas(Fault.LATE_RECONFIGURATION) ? 1 << nodes().size() : 0;
         return "state: cluster member\n" + reasonLine
                 + "nodeId=%d\nmasterId=%d\nneighborId=%d\nmembers=0x%x\njoiners=0x%x\nleavers=0x0\nreconfig_seqnum=0x%x\nvxfen=off"
                         .formatted(id(node), id(master), id(master), mask, joiners, reconfigurations);
@@ -318,10 +323,11 @@ public class ScriptedVxvm extends ScriptedCluster {
                 .map(other -> seenBy(node).contains(other) ? Integer.toString(id(other)) : " ")
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
-        return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership 01\n"
-                + (has(node, Fault.GAB_PORTS_OPEN) ? "Port b gen 967902 membership 01\n" : "")
-                + (withCfs.contains(node) ? "Port f gen 967903 membership 01\n" : "")
-                + (runsMonitor(node) ? "Port h gen 967904 membership 01\n" : "")
+        String all = "0123456789".substring(0, nodes().size()) + "\n";
+        return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership " + all
+                + (has(node, Fault.GAB_PORTS_OPEN) ? "Port b gen 967902 membership " + all : "")
+                + (withCfs.contains(node) ? "Port f gen 967903 membership " + all : "")
+                + (runsMonitor(node) ? "Port h gen 967904 membership " + all : "")
                 + (isMember(node) ? ofCvm : "");
     }
 
@@ -391,7 +397,8 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     private String recoveredBlocks() {
-        boolean recovered = members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.BRIEF_RESYNC));
+        boolean recovered =
+                members.size() == nodes().size() - 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.BRIEF_RESYNC));
         int count = resyncs + (recovered ? 1 : 0);
         return "READ-WRITEBACK\nTYP NAME OPERATIONS BLOCKS\nvol datavol 0 0\nvol journal %d %d"
                 .formatted(8 * count, 4096 * count);
@@ -399,7 +406,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     public synchronized boolean needsRecovery() {
         return timeOn(master).isBefore(resyncEnds)
-                || (members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC)));
+                || (members.size() == nodes().size() - 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC)));
     }
 
     private String mountTable(String node) {

@@ -50,7 +50,7 @@ public final class ScriptedWrites {
                 snapshot -> snapshot.volume().equals(volume) && snapshot.name().equals(name));
     }
 
-    synchronized void write(String volume) {
+    public synchronized void write(String volume) {
         written.add(volume);
     }
 

@@ -106,6 +106,7 @@ public final class Timeline {
                         .isPositive();
                 awaitThreads();
             }
+            clock.tick();
         } while (runNextJob());
     }
 
