@@ -251,9 +251,9 @@ final class Person {
                 || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
                 || (trial.played.subject() == Subject.SITE
                         && failure(run, element).endsWith(" series.child-not-done"))
+                || halfOff.contains(run)
                 || (failure(run, element).startsWith(" about Task_BeginFlush")
-                        && (halfOff.contains(run)
-                                || trial.world.model.nodes().stream().anyMatch(trial.world::isOff)))
+                        && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
                 || (element.equals("Task_DecideLongWait") && trial.blackout.mayLeaveOut(CephState.CLIENT))
                 || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
     }
@@ -308,7 +308,8 @@ final class Person {
                 "the person answers '%s' at %s%s".formatted(choice, element, warnings.isEmpty() ? "" : " " + warnings));
         if (choice.equals("approve")) {
             trial.judge.approved(run, warnings);
-            if (warnings.stream().anyMatch(warning -> warning.contains("The node is off already"))) {
+            if (warnings.stream()
+                    .anyMatch(warning -> warning.matches(".* node is (off already|left out, and it is off).*"))) {
                 halfOff.add(run);
             }
             trial.judge.requireNamed(
