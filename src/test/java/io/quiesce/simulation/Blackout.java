@@ -166,7 +166,7 @@ final class Blackout {
                             || trial.wire.isPatching(node)
                             || node.equals(trial.renamed)
                             || trial.world.clusterOf(node).has(node, Fault.NOT_ROOT))
-                    .filter(node -> !shutDown.contains(node))
+                    .filter(node -> !shutDown.contains(node) || !trial.world.isOff(node))
                     .forEach(absent::add);
         }
     }

@@ -8,6 +8,7 @@ import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ final class HostsModel implements Model {
     private final Set<String> running;
     private final boolean isSingleCopy;
 
+    /** The copies that Quiesce has stopped, each with whether it was the only one that it could see. */
+    private final Map<String, Boolean> halted = new HashMap<>();
+
     private final Clock clock;
 
     HostsModel(Clock clock, Shape shape) {
@@ -47,11 +51,14 @@ final class HostsModel implements Model {
             if (hosts.has(node, Fault.APPLICATION_DOES_NOT_STOP)) {
                 return exits(1, "timed out");
             }
+            halted.keySet().removeAll(running);
             running.remove(node);
+            halted.put(node, running.isEmpty() && !halted.containsValue(false));
             return hosts.changed("halt", LEDGER);
         });
         hosts.on("ledger start", (node, line) -> {
             running.add(node);
+            halted.remove(node);
             return hosts.changed("start", LEDGER);
         });
     }
@@ -128,6 +135,11 @@ final class HostsModel implements Model {
     }
 
     @Override
+    public boolean looksMoved(Outage outage) {
+        return outage.isWorkload() && halted.getOrDefault(outage.node(), false) && !running.isEmpty();
+    }
+
+    @Override
     public boolean standsAlone(String node) {
         return true;
     }
@@ -144,6 +156,7 @@ final class HostsModel implements Model {
     public void restore(Outage outage) {
         if (hosts.isUp(outage.node())) {
             running.add(outage.node());
+            halted.remove(outage.node());
         }
     }
 

@@ -94,6 +94,7 @@ final class Judge {
                 each(world.model::againstLeave));
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
+        seenSinceLastPlan.addAll(world.model.needs(world.model.nodes()));
         if (!isPastDrain.getOrDefault(round.run(), true)) {
             // a health line may see the drain, and nothing tells that from a problem that begins meanwhile
             round.nodes().stream()
@@ -310,6 +311,7 @@ final class Judge {
 
     /** Judges the end itself, and returns the words by which the run must name what it leaves behind. */
     List<String> ended(Ending ending) {
+        world.model.runHasEnded(ending.nodes());
         Map<Outage, String> ours = world.ours();
         if (BACK.matcher(ending.end()).matches()) {
 

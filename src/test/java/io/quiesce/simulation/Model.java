@@ -66,6 +66,13 @@ interface Model {
         return all;
     }
 
+    /** Whether a replica was the only one running at its halt, and another runs now. Nothing tells that from a move. */
+    default boolean looksMoved(Outage outage) {
+        return false;
+    }
+
+    default void runHasEnded(List<String> nodesOfRun) {}
+
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);
 

@@ -37,6 +37,7 @@ final class OpenVStorageModel implements Model {
     private final Set<String> downInShutdown = new HashSet<>();
 
     private boolean isWholeShutdown;
+    private int changesOfEndedRuns;
 
     OpenVStorageModel(Clock clock, Shape shape) {
         hosts = new ScriptedOpenVStorage(clock);
@@ -184,6 +185,7 @@ final class OpenVStorageModel implements Model {
     /** A run shuts a node down only once. If it comes up again, the person must shut it down by hand. */
     private Stream<String> upAgainInShutdown() {
         boolean isGoingDown = hosts.changes().stream()
+                .skip(changesOfEndedRuns)
                 .filter(change -> change.matches("(shutdown|power-on) .*"))
                 .reduce((earlier, later) -> later)
                 .filter(last -> isWholeShutdown && last.startsWith("shutdown "))
@@ -194,6 +196,13 @@ final class OpenVStorageModel implements Model {
             downInShutdown.clear();
         }
         return downInShutdown.stream().filter(hosts::isUp);
+    }
+
+    @Override
+    public void runHasEnded(List<String> nodesOfRun) {
+        if (nodesOfRun.containsAll(nodes())) {
+            changesOfEndedRuns = hosts.changes().size();
+        }
     }
 
     @Override

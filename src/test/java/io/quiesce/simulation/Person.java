@@ -198,10 +198,7 @@ final class Person {
         trial.world.model.moveByHand().ifPresent(any -> offered.add(BY_HAND));
         Optional<String> move = move(element, cause(run, element), !started.contains(run), offered);
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
-        if (question.toString().contains("If it belongs here too, start it by hand")) {
-            trial.tell("the person starts what belongs there");
-            trial.world.byOthers(() -> trial.world.model.nodes().forEach(trial.world::startWorkloads));
-        }
+
         if (move.isEmpty()) {
             if (element.equals("Task_DecideLongDrain")) {
                 trial.world.stopWhatWasStartedAgain(run);

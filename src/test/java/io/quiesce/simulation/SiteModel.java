@@ -71,6 +71,16 @@ final class SiteModel implements Model {
     }
 
     @Override
+    public boolean looksMoved(Outage outage) {
+        return clients.looksMoved(outage);
+    }
+
+    @Override
+    public void runHasEnded(List<String> nodesOfRun) {
+        parts.forEach(part -> part.runHasEnded(nodesOfRun));
+    }
+
+    @Override
     public void crash(String node) {
         partOf(node).crash(node);
     }

@@ -111,7 +111,10 @@ final class World {
         List<Boolean> power = model.nodes().stream().map(this::isUp).toList();
         action.run();
         Set<Outage> now = model.allOutages();
-        now.stream().filter(outage -> !before.contains(outage)).forEach(foreign::add);
+        now.stream()
+                .filter(outage -> !before.contains(outage) || model.looksMoved(outage))
+                .forEach(foreign::add);
+        ours.keySet().removeIf(model::looksMoved);
         ours.forEach((outage, run) -> {
             if (outage.isWorkload() && !now.contains(outage) && !switchedOnByOthers.contains(outage.node())) {
                 startedAgain.put(outage, run);
@@ -258,6 +261,7 @@ final class World {
             }
         });
         byOthers(() -> model.allOutages().stream().filter(foreign::contains).forEach(model::restore));
+        byOthers(() -> model.outages().stream().filter(model::looksMoved).forEach(model::restore));
     }
 
     /** Moves an only copy, if one is stopped. */
