@@ -4,6 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.DebtKind;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Debts;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -50,12 +51,19 @@ final class CompareWithBefore implements Step {
     private final Debts debts;
     private final FlushAfterRestart flushAfterRestart;
     private final LostLogs lostLogs;
+    private final Decisions decisions;
 
-    CompareWithBefore(ShutdownRecords records, Debts debts, FlushAfterRestart flushAfterRestart, LostLogs lostLogs) {
+    CompareWithBefore(
+            ShutdownRecords records,
+            Debts debts,
+            FlushAfterRestart flushAfterRestart,
+            LostLogs lostLogs,
+            Decisions decisions) {
         this.records = records;
         this.debts = debts;
         this.flushAfterRestart = flushAfterRestart;
         this.lostLogs = lostLogs;
+        this.decisions = decisions;
     }
 
     @Override
@@ -73,11 +81,17 @@ final class CompareWithBefore implements Step {
         differences.addAll(lostLogs.find(context, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         boolean hasRecord = !record.services().isEmpty();
-        NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
-        // without a record every node that answers would be new, but a silent one is still missing
-        Comparison.of(before(plan, record), now.facts(), now.machines()).stream()
-                .filter(difference -> hasRecord || !difference.isMore())
-                .forEach(differences::add);
+        // a run that has accepted open issues already ends with them, and need not ask twice
+        if (hasRecord
+                || decisions
+                        .latest(context.runId(), decision -> decision.is("accept"))
+                        .isEmpty()) {
+            NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
+            // without a record every node that answers would be new, but a silent one is still missing
+            Comparison.of(before(plan, record), now.facts(), now.machines()).stream()
+                    .filter(difference -> hasRecord || !difference.isMore())
+                    .forEach(differences::add);
+        }
         if (!hasRecord && differences.isEmpty()) {
             return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
         }
