@@ -53,7 +53,7 @@ class SilencesIT {
                 run.approve();
                 reboot = run.id();
 
-                await().atMost(PATIENCE).until(() -> !hosts.effects().isEmpty());
+                await().atMost(PATIENCE).until(() -> !hosts.effects("node off").isEmpty());
                 assertThat(silenced()).containsExactly("NodeDown db-1:9100");
                 awaitSilenced(LASTS.plusSeconds(2), "NodeDown db-1:9100");
                 assertThat(alertmanager.api().get("/api/v2/silences").body()).hasSize(1);
