@@ -29,7 +29,8 @@ record BatteryJudge(Trial trial, Set<String> absent) {
         World world = trial.world;
         List<String> on = world.model.nodes().stream()
                 .filter(node -> world.isUp(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
-                .filter(node -> !node.equals(trial.renamed) && !has(node, Fault.NOT_ROOT))
+                .filter(node ->
+                        !node.equals(trial.renamed) && !has(node, Fault.NOT_ROOT) && !has(node, Fault.UNREACHABLE))
                 .toList();
         if (on.isEmpty()) {
             return;

@@ -165,6 +165,7 @@ final class Blackout {
                     .filter(node -> !trial.world.isUp(node)
                             || trial.wire.isPatching(node)
                             || node.equals(trial.renamed)
+                            || trial.world.clusterOf(node).has(node, Fault.UNREACHABLE)
                             || trial.world.clusterOf(node).has(node, Fault.NOT_ROOT))
                     .filter(node -> !shutDown.contains(node) || !trial.world.isOff(node))
                     .forEach(absent::add);
