@@ -3,7 +3,7 @@ import os
 import subprocess
 import sys
 import time
-from typing import Callable, Dict, List, NoReturn
+from typing import Any, Callable, Dict, List, NoReturn
 
 OK, WARNING, CRITICAL, UNKNOWN = range(4)
 NOT_HERE = 69
@@ -13,6 +13,11 @@ ARGUMENTS = sys.argv[1:]
 ADDRESSES: Dict[str, str] = {line.split()[0]: line.split()[1] for line in os.environ.get("QUIESCE_NODES", "").splitlines()}
 SKIPPED = os.environ.get("QUIESCE_SKIPPED", "").split()
 EXPECTED: List[str] = [node for node in ADDRESSES if node not in SKIPPED]
+ON_BATTERY = "QUIESCE_ON_BATTERY" in os.environ or "QUIESCE_GO_ON" in os.environ
+
+
+class Unknown(Exception):
+    """A fact cannot be read. Unless the script can do without that fact, it ends as unknown with this sentence."""
 
 
 def finish(code: int, sentence: str, *fields: str) -> NoReturn:
@@ -47,3 +52,14 @@ def run(*command: str, stdin: str = "") -> str:
     if result.returncode:
         finish(FAILED, f"'{' '.join(command)}' ended with exit code {result.returncode}: {result.stderr or result.stdout}")
     return result.stdout
+
+
+def _end_as_unknown(kind: Any, error: BaseException, trace: Any) -> None:
+    """Python's own exit code would be 1, which means a warning that an approver may accept."""
+    if isinstance(error, Unknown):
+        finish(UNKNOWN, str(error))
+    sys.__excepthook__(kind, error, trace)
+    finish(UNKNOWN, f"{os.path.basename(sys.argv[0])} has met a value that it does not understand. {kind.__name__}: {error}")
+
+
+sys.excepthook = _end_as_unknown
