@@ -1,0 +1,16 @@
+"""Hosts, network, BMCs and the product, for the tests of all stacks. ../README.md shows how a stack uses them."""
+from .ansible import Playbook
+from .api import APPROVAL, Api, Run
+from .case import REBOOTED_ONCE, ClusterTest
+from .cluster import Cluster, Node
+from .errors import HarnessError, expect, wait_for
+from .host import Host, Power
+from .image import Image
+from .machine import REPOSITORY, Result, say
+from .quiesce import Quiesce
+from .witness import Event, Writer
+
+__all__ = [
+    "APPROVAL", "REBOOTED_ONCE", "REPOSITORY", "Api", "Cluster", "ClusterTest", "Event", "HarnessError", "Host", "Image", "Node",
+    "Playbook", "Power", "Quiesce", "Result", "Run", "Writer", "expect", "say", "wait_for",
+]

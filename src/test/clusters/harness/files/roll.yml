@@ -1,0 +1,7 @@
+- name: Reboot the hosts, one after the other
+  hosts: cluster
+  serial: 1
+  gather_facts: false
+  tasks:
+    - name: Reboot
+      reboot:
