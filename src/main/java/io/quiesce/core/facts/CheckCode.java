@@ -23,7 +23,9 @@ public enum CheckCode implements FindingCode {
         String sentence = result.sentence().matches(".*[.!?…]") ? result.sentence() : result.sentence() + ".";
         String advice = result.advice() == null ? "" : result.advice();
         CheckCode code = valueOf(result.status().name());
-        return Finding.of(severity, result.subject(), code, result.name(), sentence, result.objectNames(), advice);
+        Finding finding =
+                Finding.of(severity, result.subject(), code, result.name(), sentence, result.objectNames(), advice);
+        return result.has(CheckHint.NOTE_ON_BATTERY) ? finding.asNoteOnBattery() : finding;
     }
 
     /** Whether a finding with this {@link Finding#code} repeats the result of a check. */

@@ -1,7 +1,9 @@
 package io.quiesce.core.facts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,8 @@ public record CheckResult(
         @Nullable Remedy remedy,
         @Nullable String advice,
         String output,
-        boolean objectsCut) {
+        boolean objectsCut,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckHint> hints) {
 
     /** @param detail text for people, which may vary between two results about the same thing; may be empty */
     public record Item(String name, String detail) {}
@@ -34,6 +37,7 @@ public record CheckResult(
     public CheckResult {
         objects = List.copyOf(objects);
         nodes = List.copyOf(nodes);
+        hints = hints == null ? List.of() : List.copyOf(hints);
     }
 
     /** A result whose list of objects is complete. */
@@ -47,11 +51,12 @@ public record CheckResult(
             @Nullable Remedy remedy,
             @Nullable String advice,
             String output) {
-        this(name, subject, status, sentence, objects, nodes, remedy, advice, output, false);
+        this(name, subject, status, sentence, objects, nodes, remedy, advice, output, false, List.of());
     }
 
     public CheckResult withoutRemedy() {
-        return new CheckResult(name, subject, status, sentence, objects, nodes, null, advice, output, objectsCut);
+        return new CheckResult(
+                name, subject, status, sentence, objects, nodes, null, advice, output, objectsCut, hints);
     }
 
     public static CheckResult of(String name, String subject, CheckStatus status, String sentence) {
@@ -59,7 +64,19 @@ public record CheckResult(
     }
 
     public CheckResult with(CheckStatus other) {
-        return new CheckResult(name, subject, other, sentence, objects, nodes, remedy, advice, output, objectsCut);
+        return new CheckResult(
+                name, subject, other, sentence, objects, nodes, remedy, advice, output, objectsCut, hints);
+    }
+
+    public CheckResult with(CheckHint hint) {
+        List<CheckHint> more =
+                Stream.concat(hints.stream(), Stream.of(hint)).distinct().toList();
+        return new CheckResult(
+                name, subject, status, sentence, objects, nodes, remedy, advice, output, objectsCut, more);
+    }
+
+    public boolean has(CheckHint hint) {
+        return hints.contains(hint);
     }
 
     public List<String> objectNames() {

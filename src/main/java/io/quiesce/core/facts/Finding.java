@@ -58,6 +58,10 @@ public record Finding(
         return new Finding(severity, subject, text, word, code, values, noteOnBattery, notChecked);
     }
 
+    Finding asNoteOnBattery() {
+        return new Finding(severity, subject, text, kind, code, values, true, notChecked);
+    }
+
     /** Whether this is more than a note during a power failure. A block always is. */
     public boolean countsOnBattery() {
         return severity == FindingSeverity.BLOCKS || (severity == FindingSeverity.NEEDS_CONSENT && !noteOnBattery);

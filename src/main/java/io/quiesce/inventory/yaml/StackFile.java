@@ -17,9 +17,23 @@ import org.yaml.snakeyaml.nodes.Node;
  * @param packages patterns for the names of the stack's own packages
  * @param groups the role for each Ansible group that is customary for the stack
  * @param dataChecks the file names of the checks whose warnings are about clients, guests or unflushed data
+ * @param preflight the checks for each plan that takes hosts out of service
  */
 public record StackFile(
-        Optional<String> title, List<String> packages, Map<String, String> groups, List<String> dataChecks) {
+        Optional<String> title,
+        List<String> packages,
+        Map<String, String> groups,
+        List<String> dataChecks,
+        List<Preflight> preflight) {
+
+    /**
+     * @param script a file name in the stack's folder
+     * @param asksEvery whether each host that goes gives a result; otherwise one node speaks for the cluster
+     */
+    public record Preflight(String name, String script, boolean asksEvery) {}
+
+    private static final int MAX_PREFLIGHT = 10;
+    private static final String EXPECTED_SCRIPT = "the file name of a script, without its folder";
 
     /** A title becomes a part of diagrams, so it has nothing that XML or the engine would interpret. */
     private static final Pattern TITLE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._+/()-]{0,39}");
@@ -35,7 +49,7 @@ public record StackFile(
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
         StackFile file = tree.map(node -> of(new Branch(Branch.ROOT, node, faults)))
-                .orElse(new StackFile(Optional.empty(), List.of(), Map.of(), List.of()));
+                .orElse(new StackFile(Optional.empty(), List.of(), Map.of(), List.of(), List.of()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
                     faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
@@ -44,7 +58,7 @@ public record StackFile(
     }
 
     private static StackFile of(Branch root) {
-        Fields fields = root.fields("title", "packages", "groups", "data-checks");
+        Fields fields = root.fields("title", "packages", "groups", "data-checks", "preflight");
         Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
@@ -55,11 +69,40 @@ public record StackFile(
                 .toList();
         List<String> dataChecks = fields.get("data-checks").stream()
                 .flatMap(list -> list.items("a list of scripts").stream())
-                .flatMap(
-                        item -> item
-                                .text("the file name of a script, without its folder", name -> name.matches("[\\w.-]+"))
-                                .stream())
+                .flatMap(item -> script(item).stream())
                 .toList();
-        return new StackFile(title, packages, Collections.unmodifiableMap(roles), dataChecks);
+        return new StackFile(
+                title,
+                packages,
+                Collections.unmodifiableMap(roles),
+                dataChecks,
+                fields.get("preflight").map(StackFile::preflight).orElse(List.of()));
+    }
+
+    private static List<Preflight> preflight(Branch list) {
+        List<Branch> items = list.items("a list of checks, each with name and script");
+        if (items.size() > MAX_PREFLIGHT) {
+            list.wrong(items.size() + " checks", MAX_PREFLIGHT + " at most");
+        }
+        Map<String, Preflight> byName = new LinkedHashMap<>();
+        for (Branch item : items) {
+            Fields fields = item.fields("name", "script", "ask");
+            Optional<String> name = fields.require("name", EXPECTED_TITLE)
+                    .flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
+            Optional<String> script = fields.require("script", EXPECTED_SCRIPT).flatMap(StackFile::script);
+            String ask = fields.get("ask")
+                    .flatMap(at -> at.text("every or first", word -> word.matches("every|first")))
+                    .orElse("every");
+            if (name.isPresent()
+                    && script.isPresent()
+                    && byName.put(name.get(), new Preflight(name.get(), script.get(), ask.equals("every"))) != null) {
+                fields.wrong("name", Branch.quoted(name.get()) + " for the second time", "each name once");
+            }
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private static Optional<String> script(Branch at) {
+        return at.text(EXPECTED_SCRIPT, name -> name.matches("[\\w.-]+"));
     }
 }

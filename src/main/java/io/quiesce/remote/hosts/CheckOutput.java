@@ -5,6 +5,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckHint;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckResult.Item;
 import io.quiesce.core.facts.CheckStatus;
@@ -81,7 +82,16 @@ public record CheckOutput(String name, Cluster cluster) {
                 remedy(lines).orElse(null),
                 advice(lines).orElse(null),
                 output,
-                isCut);
+                isCut,
+                CheckHint.among(lines));
+    }
+
+    /** Returns a result for each node, in the order of their names. */
+    public List<CheckResult> ofEach(Map<Target, CommandResult> answers) {
+        return answers.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(answer -> read(answer.getKey().node(), answer.getKey().node(), answer.getValue()))
+                .toList();
     }
 
     /** @param answers of the one node that answered for the cluster, or of all that were asked in vain; not empty */

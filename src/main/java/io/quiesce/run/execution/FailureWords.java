@@ -31,7 +31,7 @@ record FailureWords(String headline, String advice) {
 
     private static String retry(Failure failure) {
         return switch (Objects.toString(failure.code(), "")) {
-            case "step.cannot-spare", "step.on-battery" ->
+            case "step.cannot-spare", "step.on-battery", "step.drain-failed" ->
                 "Quiesce checks again. If nothing is in the way, it goes on to take the node down.";
             case "step.node-busy" -> "Quiesce checks again. If that has ended, it carries out this step and goes on.";
             case "step.check-failed" -> "The check is repeated, and the run goes on if it passes.";
@@ -65,6 +65,11 @@ record FailureWords(String headline, String advice) {
                 new FailureWords(
                         "the cluster cannot spare " + who + " now",
                         "Repair what is named here, then choose Retry. If that has to wait, choose Skip or Abandon.");
+            case "step.drain-failed" ->
+                new FailureWords(
+                        "draining " + who + " has not worked",
+                        "Choose Skip to put " + who
+                                + " back into service without a reboot. Or repair what is named here, then choose Retry.");
             case "step.on-battery" ->
                 new FailureWords(
                         "the power has failed, so " + who + " is not taken down",

@@ -89,6 +89,20 @@ public final class ScriptFiles {
                 .toList();
     }
 
+    /**
+     * Returns the name of a script in the folder of a submitted file. If that file came without its folder, the script
+     * may be a shipped one that was added with its folder.
+     */
+    public String nameBeside(String submitted, String script) {
+        String file = submitted.contains("/")
+                ? beside(submitted, script)
+                : files.keySet().stream()
+                        .filter(name -> name.endsWith("/" + script))
+                        .min(String::compareTo)
+                        .orElse(script);
+        return file.replaceFirst("^(%s)?(%s)?".formatted(PLACE, ScriptNames.FOLDER), ScriptNames.FOLDER);
+    }
+
     Optional<String> textOf(String name) {
         return fileOf(name).map(files::get).map(FileText::text);
     }

@@ -2,15 +2,19 @@ package io.quiesce.runbooks.files;
 
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptNames;
+import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.inventory.yaml.StackFile.Preflight;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.util.ConcurrentLruCache;
 
 /**
- * The files of a stack that Quiesce uses although no diagram names them: {@code may-stop}, with any extension, and
- * {@code stack.yml}. They lie in {@code scripts/<stack>/}, and are deployed with each runbook of that stack.
+ * The files of a stack that Quiesce uses although no diagram names them: {@code may-stop}, with any extension,
+ * {@code stack.yml}, and the pre-flight checks that it lists. They lie in {@code scripts/<stack>/}, and are deployed
+ * with each runbook of that stack.
  *
  * @param shipped for a deployment that is older than these files
  */
@@ -20,6 +24,10 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     private static final String DESCRIPTION = "stack.yml";
     private static final Pattern PROCESS_ID =
             Pattern.compile("process\\b[^<>]{0,1000}?\\sid=[\"']([a-z][a-z0-9-]{0,254})");
+
+    /** Each diagram of a deployment asks, for each stack that its id could mean. */
+    private static final ConcurrentLruCache<String, List<Preflight>> PREFLIGHT =
+            new ConcurrentLruCache<>(8, StackFiles::listedIn);
 
     /**
      * Returns the script that says whether a cluster of this stack can spare nodes.
@@ -34,6 +42,24 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     public Optional<String> description(String stack) {
         String name = folderOf(stack) + DESCRIPTION;
         return deployed.textOf(name).or(() -> shipped.textOf(name));
+    }
+
+    /** Returns the stack's pre-flight checks. A deployment never gets those of a later release. */
+    public List<Preflight> preflight(String stack) {
+        return preflightIn(deployed, stack);
+    }
+
+    private static List<Preflight> preflightIn(ScriptFiles files, String stack) {
+        return files.textOf(folderOf(stack) + DESCRIPTION).map(PREFLIGHT::get).orElse(List.of());
+    }
+
+    /** Returns none if the description is invalid, which the rules of deployment report. */
+    private static List<Preflight> listedIn(String description) {
+        try {
+            return StackFile.read(description).preflight();
+        } catch (IllegalArgumentException invalid) {
+            return List.of();
+        }
     }
 
     /** Whether a script of this name is one of the files of a stack. */
@@ -55,12 +81,13 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     /** Returns those of the files that belong to the stacks whose names begin the ids of the diagram's processes. */
     static Stream<String> neededBy(String diagram, ScriptFiles files) {
         return stacksOf(diagram)
-                .flatMap(stack ->
+                .flatMap(stack -> Stream.concat(
                         files
                                 .namesIn(
                                         folderOf(stack),
                                         MAY_STOP.asMatchPredicate().or(DESCRIPTION::equals))
-                                .stream());
+                                .stream(),
+                        preflightIn(files, stack).stream().map(check -> folderOf(stack) + check.script())));
     }
 
     /** Returns each name of a stack that could begin the id of one of the diagram's processes. */
@@ -75,7 +102,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
                 .mapToObj(end -> process.substring(0, end));
     }
 
-    private static String folderOf(String stack) {
+    public static String folderOf(String stack) {
         return ScriptNames.FOLDER + stack + "/";
     }
 }

@@ -76,7 +76,9 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
                 .filter(file -> file.startsWith(folder) && file.indexOf('/', folder.length()) < 0)
                 .sorted()
                 .toList();
+        Optional<StackFile> description = description(all.getOrDefault(folder + DESCRIPTION, ""), faults);
         Set<String> used = new HashSet<>();
+        description.ifPresent(file -> file.preflight().forEach(check -> used.add(folder + check.script())));
         files.forEach(
                 file -> new ScriptText(all.getOrDefault(file, "")).uses().forEach(other -> used.add(folder + other)));
         for (String file : files) {
@@ -95,8 +97,7 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
         if (!Stack.isWord(name)) {
             faults.add("The name of its folder is '%s', expected %s.".formatted(name, Stack.EXPECTED));
         }
-        return new ScriptStack(
-                name, title(all.getOrDefault(folder + DESCRIPTION, ""), faults).orElse(name), scripts, faults);
+        return new ScriptStack(name, description.flatMap(StackFile::title).orElse(name), scripts, faults);
     }
 
     private static List<String> missing(Set<String> present) {
@@ -111,9 +112,9 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
         return faults;
     }
 
-    private static Optional<String> title(String description, List<String> faults) {
+    private static Optional<StackFile> description(String text, List<String> faults) {
         try {
-            return StackFile.read(description).title();
+            return Optional.of(StackFile.read(text));
         } catch (IllegalArgumentException invalid) {
             faults.add("Its %s is invalid: %s.".formatted(DESCRIPTION, invalid.getMessage()));
             return Optional.empty();

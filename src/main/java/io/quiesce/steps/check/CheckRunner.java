@@ -70,7 +70,7 @@ final class CheckRunner {
 
         CheckOutput output = new CheckOutput(name, scope.cluster());
         List<CheckResult> results = order.asksEvery() || targets.isEmpty()
-                ? ofEach(context, output, targets, ask)
+                ? output.ofEach(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, ask))
                 : List.of(output.ofCluster(scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
         String line = lineOf.apply(targets.size() == 1 ? targets.get(0).node() : "NODE")
                 .orElse(order.command());
@@ -95,16 +95,5 @@ final class CheckRunner {
         } catch (IllegalArgumentException unusable) {
             throw new CheckNotSent(CommandInputs.lineFault(order.command(), unusable));
         }
-    }
-
-    private static List<CheckResult> ofEach(
-            StepContext context, CheckOutput output, List<Target> targets, Function<Target, CommandResult> ask) {
-        Map<Target, CommandResult> answers =
-                targets.isEmpty() ? Map.of() : context.fanOut().over(targets, ask);
-        return answers.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(answer ->
-                        output.read(answer.getKey().node(), answer.getKey().node(), answer.getValue()))
-                .toList();
     }
 }

@@ -94,12 +94,22 @@ final class DrawnCheck implements RepeatedChecks {
             return Outcome.done();
         }
         try {
-            RecordedCheck now = check.get();
+            RecordedCheck now = withoutNotesOnBattery(context, check.get());
             return Gate.judge(now, accepted(context, now, approved.orElse(List.of())), context.waited());
         } catch (CheckNotSent refused) {
             return Outcome.failed(
                     Failure.of(INVALID_INPUT, name, refused.sentence()).skippedBy(Gate.SKIPPING));
         }
+    }
+
+    private RecordedCheck withoutNotesOnBattery(StepContext context, RecordedCheck check) {
+        List<CheckResult> counting = check.results().stream()
+                .filter(result ->
+                        check.finding(result).map(Finding::countsOnBattery).orElse(true))
+                .toList();
+        return counting.size() < check.results().size() && battery.drives(context.runId())
+                ? new RecordedCheck(check.id(), check.name(), check.order(), check.line(), check.checkedAt(), counting)
+                : check;
     }
 
     /** Had a host died before the plan was made, go-on would have accepted what the plan's checks warn of now. */

@@ -137,6 +137,7 @@ final class MergedFindings {
                         result.sentence(),
                         result.objectNames(),
                         result.objectsCut(),
+                        result.hints(),
                         String.valueOf(result.advice()),
                         String.valueOf(result.remedy()));
     }
@@ -164,6 +165,7 @@ final class MergedFindings {
                 result.remedy(),
                 result.advice(),
                 result.output(),
-                result.objectsCut());
+                result.objectsCut(),
+                result.hints());
     }
 }

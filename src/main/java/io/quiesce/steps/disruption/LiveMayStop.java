@@ -64,6 +64,7 @@ final class LiveMayStop implements MayStop {
     private final SentCommands commands;
     private final RunValues values;
     private final DrainSettings settings;
+    private final StackPreflight preflight;
 
     LiveMayStop(
             List<StackSupport> stacks,
@@ -77,7 +78,8 @@ final class LiveMayStop implements MayStop {
             RunbookVersions versions,
             SentCommands commands,
             RunValues values,
-            DrainSettings settings) {
+            DrainSettings settings,
+            StackPreflight preflight) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
@@ -90,6 +92,7 @@ final class LiveMayStop implements MayStop {
         this.commands = commands;
         this.values = values;
         this.settings = settings;
+        this.preflight = preflight;
     }
 
     @Override
@@ -134,6 +137,7 @@ final class LiveMayStop implements MayStop {
         if (isHeldByBattery(context, nodes)) {
             return Optional.of(pollOr(
                     context,
+                    PATIENCE,
                     List.of("The cluster runs on battery"),
                     () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
         }
@@ -166,12 +170,14 @@ final class LiveMayStop implements MayStop {
         List<String> awaited = obstacles.findings().stream()
                 .map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
                 .toList();
-        return pollOr(context, awaited, () -> refusal(context, reason, step, nodes, why));
+        Duration patience =
+                obstacles.isTransient() ? Collections.max(List.of(PATIENCE, Waits.limit(context))) : PATIENCE;
+        return pollOr(context, patience, awaited, () -> refusal(context, reason, step, nodes, why));
     }
 
     /** Each pause is half as long as the wait so far, since a stack may ask all its nodes. */
-    private Outcome pollOr(StepContext context, List<String> awaited, Supplier<Outcome> refusal) {
-        if (context.waited().compareTo(PATIENCE) >= 0) {
+    private Outcome pollOr(StepContext context, Duration patience, List<String> awaited, Supplier<Outcome> refusal) {
+        if (context.waited().compareTo(patience) >= 0) {
             return refusal.get();
         }
         waits.show(context, WAIT, awaited);
@@ -205,6 +211,7 @@ final class LiveMayStop implements MayStop {
                 .distinct()
                 .filter(group -> !group.isEmpty() && !outages.isWholeShutdown(group))
                 .toList();
+        preflight.plan(context, outages, groups);
         if (groups.isEmpty()) {
             return List.of();
         }
@@ -228,11 +235,11 @@ final class LiveMayStop implements MayStop {
                 .map(stack -> stack.findObstaclesToStopping(context, going))
                 .map(found ->
                         found.notCoveredBy(approved.map(StoredPlan::findings).orElse(List.of())))
-                .orElseGet(() -> new StopObstacles(checks.obstacles(
-                        context, group, approved, isDrainBegun(context, outages, group), takesBaseline)));
+                .orElseGet(() -> checks.obstacles(
+                        context, group, approved, isDrainBegun(context, outages, group), takesBaseline));
         List<Finding> findings = new ArrayList<>(ofStack.findings());
         findings.addAll(checks.openChanges(context, group, approved));
-        return new StopObstacles(findings, ofStack.unreadable());
+        return new StopObstacles(findings, ofStack.unreadable(), ofStack.isTransient());
     }
 
     /** Any change counts, because a user's diagram need not mark the one that drains. */

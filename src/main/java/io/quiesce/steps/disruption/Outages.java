@@ -32,6 +32,10 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
                 .toList();
     }
 
+    List<String> poweredOff() {
+        return powerOffs(acts).flatMap(act -> nodesOf(act).stream()).distinct().toList();
+    }
+
     /** A step may have work left on only some nodes of its batch. The others are drained all the same. */
     List<String> groupOf(List<String> nodes) {
         return groups().stream()

@@ -1,5 +1,6 @@
 package io.quiesce.steps.disruption;
 
+import io.quiesce.core.facts.CheckHint;
 import io.quiesce.core.facts.CheckOrder;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
@@ -12,9 +13,11 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.StopObstacles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -126,7 +129,7 @@ final class SpareChecks {
      * @param isDrainBegun whether the health of the other hosts may show a change of this run
      * @param takesBaseline whether that health is what later questions compare with, provided that nothing else is wrong
      */
-    List<Finding> obstacles(
+    StopObstacles obstacles(
             StepContext context,
             List<String> going,
             Optional<StoredPlan> approved,
@@ -134,7 +137,11 @@ final class SpareChecks {
             boolean takesBaseline) {
         Optional<RecordedCheck> ofScript = ofScript(context, ID, going);
         if (ofScript.isPresent()) {
-            return unaccepted(ofScript.get(), approved);
+            List<Finding> obstacles = unaccepted(ofScript.get(), approved);
+            return new StopObstacles(
+                    obstacles,
+                    Map.of(),
+                    !obstacles.isEmpty() && ofScript.get().results().get(0).has(CheckHint.TRANSIENT));
         }
         RemainingHosts hosts = probe.neighbours(
                 context, going, approved.map(StoredPlan::findings).orElse(List.of()));
@@ -148,7 +155,7 @@ final class SpareChecks {
         if (takesBaseline && obstacles.isEmpty()) {
             baselines.save(context, going, hosts.health());
         }
-        return obstacles;
+        return new StopObstacles(obstacles);
     }
 
     private static List<Finding> unaccepted(RecordedCheck now, Optional<StoredPlan> approved) {

@@ -84,10 +84,13 @@ public final class Drains {
             StepContext context, String drain, String unit, List<DrainRow> rows, long planned, boolean isHopeless) {
         list(context, drain, rows, DrainRow::key);
         DrainProgress progress = progress(context, keep(context, drain, unit, rows.size(), planned, rows, ""));
-        if (isHopeless && rebasedNow(context).allMatch(String::isBlank)) {
-            progress = new DrainProgress(progress.samples(), progress.rebased(), Duration.ZERO);
-        }
-        return outcome(drain, "", progress, byAmount(progress), rows);
+        return outcome(drain, "", stuckIf(isHopeless, context, progress), byAmount(progress), rows);
+    }
+
+    private DrainProgress stuckIf(boolean isHopeless, StepContext context, DrainProgress progress) {
+        return isHopeless && rebasedNow(context).allMatch(String::isBlank)
+                ? new DrainProgress(progress.samples(), progress.rebased(), Duration.ZERO)
+                : progress;
     }
 
     /**
@@ -96,7 +99,8 @@ public final class Drains {
      *
      * @param sentence what a check said; empty if there is none. A new sentence counts as progress
      */
-    public Outcome polled(StepContext context, String unit, long left, List<DrainRow> rows, String sentence) {
+    public Outcome polled(
+            StepContext context, String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless) {
         String drain = GivenByCall.phaseOf(context);
         list(context, drain, rows, row -> "");
         DrainProgress progress = progress(context, keep(context, drain, unit, left, 0, rows, sentence));
@@ -104,8 +108,8 @@ public final class Drains {
         return outcome(
                 drain,
                 GivenByCall.labelOf(context),
-                progress.rebasedAt(lastChange(progress.samples(), Sample::sentence)),
-                new Outlook(progress.forecast(), moving),
+                stuckIf(isHopeless, context, progress.rebasedAt(lastChange(progress.samples(), Sample::sentence))),
+                new Outlook(progress.forecast(), moving && !isHopeless),
                 rows);
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.steps.drawn;
 import static java.util.stream.Collectors.joining;
 
 import io.quiesce.core.basics.Excerpt;
+import io.quiesce.core.facts.CheckHint;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.steps.drain.DrainRow;
@@ -49,6 +50,11 @@ record AwaitedCheck(List<CheckResult> results, boolean ofEachNode) {
                 .map(result -> (results.size() > 1 ? result.subject() + ": " : "") + result.sentence())
                 .collect(joining(" "));
         return Excerpt.of(all, MAX_SENTENCE);
+    }
+
+    /** Whether a check says that waiting cannot help. */
+    boolean isHopeless() {
+        return open().stream().anyMatch(result -> result.has(CheckHint.PERMANENT));
     }
 
     private List<CheckResult> open() {

@@ -51,6 +51,9 @@ public final class DeployedScripts {
     private Map<String, String> environment(StepContext context) {
         Map<String, String> variables =
                 ScriptEnvironment.of(context.cluster(), context.runId(), skipped.withLeftOut(context));
+        if (battery.drives(context.runId())) {
+            variables.put(ScriptEnvironment.ON_BATTERY, "yes");
+        }
         if (battery.goesOn(context.runId())) {
             variables.put(ScriptEnvironment.GO_ON, "yes");
         }

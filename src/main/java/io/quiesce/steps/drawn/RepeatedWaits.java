@@ -19,13 +19,14 @@ import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Polls the waits that follow a change in its diagram, after that change was sent again. Thread-safe. */
+/** Polls the waits that follow a change in its diagram, after that change was sent again or has failed. Thread-safe. */
 @Component
 public final class RepeatedWaits {
 
-    private static final String WAIT = "waits after the patch";
+    private static final String WAIT = "waits before the reboot";
     private static final String SKIPPING = "These nodes are not rebooted. The run goes on.";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
@@ -35,13 +36,21 @@ public final class RepeatedWaits {
     private final Decisions decisions;
     private final SentSteps steps;
     private final Waits waits;
+    private final FailedDrains failedDrains;
 
-    RepeatedWaits(SampleCommand sampler, DeployedDiagram diagrams, Decisions decisions, SentSteps steps, Waits waits) {
+    RepeatedWaits(
+            SampleCommand sampler,
+            DeployedDiagram diagrams,
+            Decisions decisions,
+            SentSteps steps,
+            Waits waits,
+            FailedDrains failedDrains) {
         this.sampler = sampler;
         this.diagrams = diagrams;
         this.decisions = decisions;
         this.steps = steps;
         this.waits = waits;
+        this.failedDrains = failedDrains;
     }
 
     /**
@@ -50,11 +59,30 @@ public final class RepeatedWaits {
      * @param going the nodes that got the change again. A failure is about all of them, whichever node has answered
      */
     public Outcome await(StepContext context, DrawnAct change, List<String> going) {
+        return await(
+                context,
+                DrawnDisruption.waitsAfter(change, diagrams.of(context.runId()).acts()),
+                going);
+    }
+
+    /** Returns empty unless one of the {@link FailedDrains} stands in the way of these nodes' patch or reboot. */
+    public Optional<Outcome> awaitFailedDrain(StepContext context, List<String> going) {
+        if (going.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Outcome> outcome =
+                failedDrains.find(context.runId()).map(wait -> await(context, List.of(wait), going));
+        if (outcome.filter(Outcome.Done.class::isInstance).isPresent()) {
+            failedDrains.close(context.runId());
+            return Optional.empty();
+        }
+        return outcome;
+    }
+
+    private Outcome await(StepContext context, List<DrawnAct> drawn, List<String> going) {
         List<String> passedOver = new ArrayList<>(RunScope.of(context).selectedNodes(context.input("nodes")));
         passedOver.removeAll(going);
-        Outcome outcome = DrawnDisruption.waitsAfter(
-                        change, diagrams.of(context.runId()).acts())
-                .stream()
+        Outcome outcome = drawn.stream()
                 .filter(wait -> !wasOverridden(context.runId(), wait))
                 .map(wait -> poll(context, wait, passedOver))
                 .filter(polled -> !(polled instanceof Outcome.Done))
@@ -82,26 +110,30 @@ public final class RepeatedWaits {
             return sampler.sample(
                     context.with(wait.inputs()),
                     passedOver,
-                    (unit, left, rows, sentence) -> left == 0
+                    (unit, left, rows, sentence, isHopeless) -> left == 0
                             ? Outcome.done()
                             : unfinished(
                                     context,
                                     wait,
                                     sentence.isEmpty()
                                             ? "Left: %d %s.".formatted(left, Naming.unit(left, unit))
-                                            : sentence));
+                                            : sentence,
+                                    isHopeless));
         } catch (StepRefused refused) {
             return Outcome.failed(refused.failure());
         }
     }
 
-    private Outcome unfinished(StepContext context, DrawnAct wait, String sentence) {
-        Duration limit = Duration.parse(context.lease().setting("drainLimit"));
+    private Outcome unfinished(StepContext context, DrawnAct wait, String sentence, boolean isHopeless) {
+        if (isHopeless) {
+            return Outcome.failed(Failure.of(StepFailureReason.DRAIN_FAILED, wait.name(), sentence));
+        }
+        Duration limit = Waits.limit(context);
         if (context.waited().compareTo(limit) >= 0) {
             return Outcome.failed(Failure.of(
                     StepFailureReason.TIMED_OUT,
                     wait.name(),
-                    "After the patch, the wait has not ended within %s. %s"
+                    "Before the reboot, the wait has not ended within %s. %s"
                             .formatted(Durations.text(limit), sentence)));
         }
         waits.show(context, WAIT, List.of(sentence.replaceFirst("\\.$", "")));

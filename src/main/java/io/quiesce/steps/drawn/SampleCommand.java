@@ -143,6 +143,7 @@ final class SampleCommand implements Step {
     private final DeployedScripts deployed;
     private final SkippedHosts skippedHosts;
     private final DrawnChanges changes;
+    private final FailedDrains failedDrains;
 
     SampleCommand(
             ChosenNodes nodes,
@@ -150,27 +151,33 @@ final class SampleCommand implements Step {
             Drains drains,
             DeployedScripts deployed,
             SkippedHosts skippedHosts,
-            DrawnChanges changes) {
+            DrawnChanges changes,
+            FailedDrains failedDrains) {
         this.changes = changes;
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
         this.deployed = deployed;
         this.skippedHosts = skippedHosts;
+        this.failedDrains = failedDrains;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        return sample(
-                context,
-                changes.nodesToPassOver(context),
-                (unit, left, rows, sentence) -> drains.polled(context, unit, left, rows, sentence));
+        return sample(context, changes.nodesToPassOver(context), (unit, left, rows, sentence, isHopeless) -> {
+            Outcome polled = drains.polled(context, unit, left, rows, sentence, isHopeless);
+            if (isHopeless && failedDrains.passOn(context)) {
+                context.note("The drain has failed, so the reboot is held back. " + sentence);
+                return Outcome.done(Map.of("drained", true));
+            }
+            return polled;
+        });
     }
 
     /** Turns what is left into the outcome of the step, like {@link Drains#polled}. */
     @FunctionalInterface
     interface Verdict {
-        Outcome of(String unit, long left, List<DrainRow> rows, String sentence);
+        Outcome of(String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless);
     }
 
     /** @param passedOver nodes that count as skipped */
@@ -199,7 +206,7 @@ final class SampleCommand implements Step {
         if (poll.asksEvery() && !chosen.isEmpty()) {
             List<Target> targets = SkippedHosts.without(skipped, chosen);
             if (targets.isEmpty()) {
-                return verdict.of(poll.unit(), 0, List.of(), "");
+                return verdict.of(poll.unit(), 0, List.of(), "", false);
             }
             context.fanOut().over(targets, ask).forEach(poll::add);
         } else {
@@ -322,7 +329,7 @@ final class SampleCommand implements Step {
             if (awaitsCheck()) {
                 changes.checked(context, checked.values(), asksEvery());
                 AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
-                return verdict.of(unit(), check.left(), check.rows(), check.sentence());
+                return verdict.of(unit(), check.left(), check.rows(), check.sentence(), check.isHopeless());
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
@@ -332,7 +339,7 @@ final class SampleCommand implements Step {
             if (total == 0) {
                 noteDoubts(nodeCount);
             }
-            return verdict.of(unit(), total, rows(), "");
+            return verdict.of(unit(), total, rows(), "", false);
         }
 
         private List<DrainRow> rows() {

@@ -15,6 +15,7 @@ final class ScriptEnvironment {
 
     static final String NODE = "QUIESCE_NODE";
     static final String GO_ON = "QUIESCE_GO_ON";
+    static final String ON_BATTERY = "QUIESCE_ON_BATTERY";
 
     private ScriptEnvironment() {}
 

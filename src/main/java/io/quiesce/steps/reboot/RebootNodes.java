@@ -7,6 +7,7 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
+import io.quiesce.steps.drawn.RepeatedWaits;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.StackSupport;
@@ -28,14 +29,21 @@ final class RebootNodes {
     private final MayStop mayStop;
     private final HaltAgain haltAgain;
     private final NodeReboots reboots;
+    private final RepeatedWaits waits;
 
     RebootNodes(
-            ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop, HaltAgain haltAgain, NodeReboots reboots) {
+            ChosenNodes nodes,
+            List<StackSupport> stacks,
+            MayStop mayStop,
+            HaltAgain haltAgain,
+            NodeReboots reboots,
+            RepeatedWaits waits) {
         this.reboots = reboots;
         this.nodes = nodes;
         this.stacks = stacks;
         this.mayStop = mayStop;
         this.haltAgain = haltAgain;
+        this.waits = waits;
     }
 
     List<Target> of(StepContext context) {
@@ -50,7 +58,8 @@ final class RebootNodes {
 
     /** Call it before any other wait: a host that falls sick during that must not pass for an effect of the drain. */
     Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
-        return mayStop.awaitDrain(context, step, going);
+        return waits.awaitFailedDrain(context, going.stream().map(Target::node).toList())
+                .or(() -> mayStop.awaitDrain(context, step, going));
     }
 
     /**

@@ -46,6 +46,20 @@ public final class DrawnDisruption {
                 .reduce((earlier, later) -> later);
     }
 
+    /** Whether the step after this one is always the patch or the reboot. */
+    public static boolean leadsToReboot(List<String> path, List<DrawnAct> acts) {
+        List<DrawnAct> pair = acts.stream()
+                .dropWhile(act -> !act.path().equals(path))
+                .limit(2)
+                .toList();
+        return pair.size() == 2
+                && REBOOTING.contains(pair.get(1).bean())
+                && pair.get(0)
+                        .placement()
+                        .when()
+                        .containsAll(pair.get(1).placement().when());
+    }
+
     /** Returns the waits that always follow a change before the next one. They prove that it has taken effect. */
     public static List<DrawnAct> waitsAfter(DrawnAct change, List<DrawnAct> acts) {
         return acts.stream()

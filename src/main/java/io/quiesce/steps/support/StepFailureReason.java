@@ -66,6 +66,8 @@ public enum StepFailureReason implements FailureReason {
     MAY_RUN_ELSEWHERE,
     /** A power failure is reported, so no node is taken out of service. */
     ON_BATTERY,
+    /** The check after a drain says that waiting cannot help. */
+    DRAIN_FAILED,
     /** A node did not go down in time. */
     NODE_NOT_DOWN,
     /** A BMC refused the login, so the power state is unknown. */

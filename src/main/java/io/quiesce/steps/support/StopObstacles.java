@@ -9,12 +9,17 @@ import java.util.Map;
  *
  * @param findings a warning counts unless the approved plan covers it; nothing excuses a block
  * @param unreadable the reason for each node whose output could not be read. It refuses nothing, but shortens the wait
+ * @param isTransient whether the stack expects them to pass, which lengthens the wait
  */
-public record StopObstacles(List<Finding> findings, Map<String, String> unreadable) {
+public record StopObstacles(List<Finding> findings, Map<String, String> unreadable, boolean isTransient) {
 
     public StopObstacles {
         findings = List.copyOf(findings);
         unreadable = Map.copyOf(unreadable);
+    }
+
+    public StopObstacles(List<Finding> findings, Map<String, String> unreadable) {
+        this(findings, unreadable, false);
     }
 
     public StopObstacles(List<Finding> findings) {
@@ -30,6 +35,6 @@ public record StopObstacles(List<Finding> findings, Map<String, String> unreadab
                     case INFORMS -> false;
                 })
                 .toList();
-        return new StopObstacles(left, unreadable);
+        return new StopObstacles(left, unreadable, isTransient);
     }
 }

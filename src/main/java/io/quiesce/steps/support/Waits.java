@@ -66,6 +66,11 @@ public final class Waits {
         }
     }
 
+    /** Returns how long a wait may last before a person is asked, as the run's start form has it. */
+    public static Duration limit(StepContext context) {
+        return Duration.parse(context.lease().setting("drainLimit"));
+    }
+
     public void end(StepContext context, String unit) {
         show(context, unit, List.of());
     }

@@ -17,6 +17,7 @@ import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.RunScope;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -46,14 +47,21 @@ final class SurveyHosts implements PlanSurvey {
     private final HostCheck hosts;
     private final BatteryPlans battery;
     private final ShutdownNodes shutdowns;
+    private final TurnWait turnWait;
 
     SurveyHosts(
-            DeployedDiagram diagrams, NewPlans plans, HostCheck hosts, BatteryPlans battery, ShutdownNodes shutdowns) {
+            DeployedDiagram diagrams,
+            NewPlans plans,
+            HostCheck hosts,
+            BatteryPlans battery,
+            ShutdownNodes shutdowns,
+            TurnWait turnWait) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
         this.battery = battery;
         this.shutdowns = shutdowns;
+        this.turnWait = turnWait;
     }
 
     @Override
@@ -71,6 +79,10 @@ final class SurveyHosts implements PlanSurvey {
         List<Finding> findings = hosts.ofAllNodes(context, mayBeOff);
         if (shutdowns.leaveOutWhatIsOff(context, findings)) {
             findings = hosts.ofAllNodes(context, mayBeOff);
+        }
+        Optional<Outcome> waiting = turnWait.await(context);
+        if (waiting.isPresent()) {
+            return waiting.get();
         }
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());

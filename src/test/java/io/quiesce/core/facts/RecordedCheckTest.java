@@ -26,7 +26,17 @@ class RecordedCheckTest {
                 .map(name -> new Item(name, objects))
                 .toList();
         CheckResult result = new CheckResult(
-                "Disks", node, status, "Seen: " + objects, items, List.of(), null, null, "", objects.endsWith("…"));
+                "Disks",
+                node,
+                status,
+                "Seen: " + objects,
+                items,
+                List.of(),
+                null,
+                null,
+                "",
+                objects.endsWith("…"),
+                List.of());
         return new RecordedCheck("id", "Disks", order, order.command(), Instant.EPOCH, List.of(result));
     }
 

@@ -35,6 +35,11 @@ class StackFileTest {
             packages: [db, 'db; ls']  | packages[1]
             packages: [db             | line 1
             groups: [mons]            | groups
+            preflight: [layout.sh]    | preflight[0]
+            preflight: [{name: A}]    | preflight[0].script
+            preflight: [{name: A, script: ../a}]        | without its folder
+            preflight: [{name: A, script: a, ask: all}] | every or first
+            preflight: [{name: A, script: a}, {name: A, script: b}] | each name once
             """)
     void aFaultIsNamedWithItsPlace(String text, String named) {
         assertThatIllegalArgumentException()

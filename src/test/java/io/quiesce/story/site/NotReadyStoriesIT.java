@@ -77,6 +77,17 @@ class NotReadyStoriesIT extends BatteryStory {
         second.endsAt(OFF);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ceph", "campus"})
+    void aWarningThatItsCheckCallsANoteOnBatteryAsksNobody(String name) {
+        ups.approveInAdvance("cluster=" + name);
+        hosts.ceph.answer("check-health", 1, "A pool is nearly full.\nbattery: note");
+
+        untilUnlocked(report(name));
+
+        assertThat(hosts.ceph.off()).contains("ce-1", "ce-2", "ce-3");
+    }
+
     private void withoutRoot() {
         hosts.apps.fault("db-1", Fault.NOT_ROOT);
         hosts.ceph.fault("ce-2", Fault.NOT_ROOT);

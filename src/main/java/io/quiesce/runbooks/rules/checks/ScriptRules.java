@@ -55,14 +55,31 @@ public final class ScriptRules {
         if (name.matches("(.*/)?stack\\.yml")) {
             contents.budget().spend(file.text().length() / CHARACTERS_PER_UNIT);
             try {
-                StackFile.read(file.text());
+                StackFile.read(file.text()).preflight().forEach(check -> checkPreflight(name, check));
             } catch (IllegalArgumentException faults) {
                 violations.add(new Violation(
                         name,
                         Rule.UNUSABLE_SCRIPT,
                         "The description of the stack is invalid: %s.".formatted(faults.getMessage()),
-                        "Correct it. Its keys are title, packages, groups and data-checks."));
+                        "Correct it. Its keys are title, packages, groups, data-checks and preflight."));
             }
+        }
+    }
+
+    private void checkPreflight(String description, StackFile.Preflight check) {
+
+        try {
+            scripts.require(scripts.nameBeside(description, check.script()))
+                    .files()
+                    .values()
+                    .forEach(text -> contents.budget().spend(text.length() / CHARACTERS_PER_UNIT));
+        } catch (UnusableScript unusable) {
+            contents.budget().spend(Limit.SCRIPT_BYTES.max() / CHARACTERS_PER_UNIT);
+            violations.add(new Violation(
+                    description,
+                    Rule.UNUSABLE_SCRIPT,
+                    "The pre-flight check '%s' cannot run. %s".formatted(check.name(), unusable.getMessage()),
+                    "Add or correct the script, or remove the check from preflight."));
         }
     }
 

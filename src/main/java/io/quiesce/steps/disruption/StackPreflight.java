@@ -1,0 +1,109 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.FilledLine;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckHint;
+import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.inventory.yaml.StackFile.Preflight;
+import io.quiesce.remote.hosts.CheckOutput;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.files.StackFiles;
+import io.quiesce.steps.drawn.DeployedScripts;
+import io.quiesce.steps.drawn.RunScripts;
+import io.quiesce.steps.support.RunScope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+/** Runs the checks that a stack lists under {@code preflight}, and keeps their results for the plan. Thread-safe. */
+@Component
+final class StackPreflight {
+
+    private static final String ID = "preflight/";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT_ON_BATTERY = Duration.ofSeconds(10);
+
+    private final DeployedDiagram diagrams;
+    private final DeployedScripts scripts;
+    private final CheckResults results;
+    private final Battery battery;
+
+    StackPreflight(DeployedDiagram diagrams, DeployedScripts scripts, CheckResults results, Battery battery) {
+        this.diagrams = diagrams;
+        this.scripts = scripts;
+        this.results = results;
+        this.battery = battery;
+    }
+
+    /** @param worst a cluster in trouble can still be shut down, so nothing blocks a shutdown */
+    private record Occasion(String arguments, List<String> going, FindingSeverity worst) {}
+
+    /** @param groups the nodes that go together while the cluster keeps working */
+    void plan(StepContext context, Outages outages, List<List<String>> groups) {
+        List<Preflight> listed = diagrams.of(context.runId())
+                .runbook()
+                .stackFiles()
+                .preflight(outages.scope().cluster().stack().id());
+        if (listed.isEmpty()) {
+            return;
+        }
+        List<Occasion> occasions = new ArrayList<>();
+        groups.forEach(going -> occasions.add(new Occasion("reboot {{node}}", going, FindingSeverity.BLOCKS)));
+        List<String> off = outages.poweredOff();
+        if (!off.isEmpty() && outages.isWholeShutdown(off)) {
+            occasions.add(new Occasion("shutdown", off, FindingSeverity.NEEDS_CONSENT));
+        }
+        List<RecordedCheck> checks = new ArrayList<>();
+        for (Occasion occasion : occasions) {
+            for (Preflight check : listed) {
+                // the plan of a series shows the checks of its turns as one, by their id
+                String id = ID + occasions.indexOf(occasion) + "/" + check.name();
+                checks.add(run(context, outages, id, check, occasion));
+            }
+        }
+        results.replace(context.runId(), ID, checks);
+    }
+
+    private RecordedCheck run(StepContext context, Outages outages, String id, Preflight check, Occasion occasion) {
+        RunScope scope = outages.scope();
+        String script = StackFiles.folderOf(scope.cluster().stack().id()) + check.script();
+        String line = FilledLine.of(script + " " + occasion.arguments()).with(Map.of("node", occasion.going()));
+        Command command = Command.read("check", line, battery.drives(context.runId()) ? TIMEOUT_ON_BATTERY : TIMEOUT);
+        RunScripts sender = scripts.of(context);
+        Function<Target, CommandResult> ask = target -> sender.runner().run(target, command);
+        CheckOutput output = new CheckOutput(check.name(), scope.cluster());
+        List<CheckResult> found = check.asksEvery()
+                ? output.ofEach(context.fanOut().over(scope.targets(occasion.going()), ask))
+                : List.of(output.ofCluster(sender.firstAnswer(
+                        line,
+                        scope.targets(MayStopScript.candidates(outages.acts(), scope, occasion.going())),
+                        ask,
+                        StackPreflight::isFinal)));
+        CheckOrder order = new CheckOrder("", check.asksEvery(), "", Duration.ZERO, true, occasion.worst());
+        return new RecordedCheck(
+                id,
+                check.name(),
+                order,
+                line,
+                context.now(),
+                found.stream()
+                        .map(result -> result.with(CheckHint.NOTE_ON_BATTERY))
+                        .toList());
+    }
+
+    /** A check that hangs would probably hang on each further node too. */
+    private static boolean isFinal(CommandResult result) {
+        return CheckOutput.isAnswer(result) || result instanceof CommandResult.TimedOut;
+    }
+}
