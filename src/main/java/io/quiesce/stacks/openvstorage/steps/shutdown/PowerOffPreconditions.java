@@ -169,17 +169,16 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 .map(NodeToPowerOff::node)
                 .toList();
         boolean backendsGo = plan.backends().stream().map(NodeToPowerOff::node).anyMatch(going::contains);
-        int firstGoing = order.stream()
+        // the extras go together, so only a master has nodes before it
+        int lastMaster = plan.masters().stream()
+                .map(NodeToPowerOff::node)
                 .filter(going::contains)
-                .findFirst()
-                .map(order::indexOf)
+                .mapToInt(order::indexOf)
+                .max()
                 .orElse(0);
-        if (!backendsGo && firstGoing < plan.extras().size()) {
-            return List.of(); // the extras go together
-        }
-        List<String> earlier = backendsGo ? order : order.subList(0, firstGoing);
-        return earlier.stream()
-                .filter(node -> !leftOut.contains(node))
+        Stream<String> earlier =
+                backendsGo ? order.stream() : order.stream().limit(lastMaster).filter(node -> !going.contains(node));
+        return earlier.filter(node -> !leftOut.contains(node))
                 .map(node -> new Target(plan.cluster(), node))
                 .toList();
     }

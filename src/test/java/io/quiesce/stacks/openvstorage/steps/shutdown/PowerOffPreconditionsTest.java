@@ -343,6 +343,13 @@ class PowerOffPreconditionsTest {
     }
 
     @Test
+    void nodesThatADiagramTakesTogetherOvertakeNoOther() {
+        assertThat(before(debts(), "e1", "m1")).containsExactly("e2");
+        assertThat(before(debts(), "m1", "m3")).containsExactly("e1", "e2", "m2");
+        assertThat(before(debts(), "m3", "b1")).containsExactly("e1", "e2", "m1", "m2", "m3");
+    }
+
+    @Test
     void aNodeThatWasLeftOutHoldsNobodyUp() {
         assertThat(before(debts("e1", "m1"), "m2")).containsExactly("e2");
     }
