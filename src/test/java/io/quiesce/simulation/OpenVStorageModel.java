@@ -134,7 +134,7 @@ final class OpenVStorageModel implements Model {
         List<Hazard> hazards = new ArrayList<>();
         hosts.volumeOwners().stream()
                 .filter(owner -> hosts.isUp(owner) && (node.equals(owner) || node.equals(BACKEND)))
-                .filter(hosts.writes::isUnflushed)
+                .filter(owner -> hosts.writes.isUnflushed(owner) || (isWholeShutdown && node.equals(BACKEND)))
                 .forEach(owner -> hazards.add(
                         node.equals(owner)
                                 ? new Hazard("writes are not in the backend", owner, Excuse.DATA_GIVEN_UP)
@@ -143,7 +143,7 @@ final class OpenVStorageModel implements Model {
         guests.stream()
                 .filter(guest -> hosts.homeOf(guest).equals(node) && runs(guest))
                 .forEach(guest -> hazards.add(new Hazard("a guest runs", guest, Excuse.TWO_PEOPLE)));
-        if (isWholeShutdown && hosts.masters().contains(node)) {
+        if (isWholeShutdown && hosts.masters().contains(node) && hosts.isUp(node)) {
             STORAGE_NODES.stream()
                     .filter(extra -> !hosts.masters().contains(extra) && hosts.isUp(extra))
                     .forEach(extra -> hazards.add(new Hazard("an extra node is still up", extra, Excuse.LEFT_OUT)));

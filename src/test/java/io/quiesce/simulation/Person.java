@@ -247,7 +247,8 @@ final class Person {
         return trial.judge.isLeftOut(run)
                 || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
                 || (trial.played.subject() == Subject.SITE
-                        && failure(run, element).endsWith(" series.child-not-done"))
+                        && failure(run, element).endsWith(" series.child-not-done")
+                        && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
                 || halfOff.contains(run)
                 || (failure(run, element).startsWith(" about Task_BeginFlush")
                         && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
@@ -448,11 +449,13 @@ final class Person {
     private boolean start(String runbook, Map<String, Object> values) {
         Map<String, Object> all = new HashMap<>(values);
         all.putAll(Map.of("cluster", trial.world.model.hosts().name(), "reason", "simulated"));
+        // told first, because a step may begin before the answer is here
+        trial.tell("the person starts %s %s".formatted(runbook, new TreeMap<>(values)));
         Desk.Answer answer = operator.start(runbook, all);
-        trial.tell("the person starts %s %s%s"
-                .formatted(runbook, new TreeMap<>(values), answer.ok() ? "" : ", in vain: " + answer.message()));
         if (answer.ok()) {
             started.push(answer.body().path("id").asText());
+        } else {
+            trial.tell("the start is refused: " + answer.message());
         }
         return answer.ok();
     }
