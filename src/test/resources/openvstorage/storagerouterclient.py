@@ -70,7 +70,7 @@ class LocalStorageRouterClient(object):
             raise TypeError('Python argument types did not match C++ signature')
         if 'down' in self.volumes:
             raise ClusterNotReachableException('')
-        return sorted(str(n) for n, v in self.volumes.items() if not node or v['owner'] == node[0])
+        return sorted(str(n) for n, v in self.volumes.items() if not node or (v['owner'] == node[0] and not v.get('stopped')))
 
     def get_volume_id(self, path):
         assert type(path) is str

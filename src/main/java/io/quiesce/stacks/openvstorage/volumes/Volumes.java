@@ -59,18 +59,35 @@ public final class Volumes {
     /** Where libvirt describes virtual machines. Only the second folder has transient ones, and hot-plugged disks. */
     private static final List<String> DOMAINS = List.of("/etc/libvirt/qemu", "/var/run/libvirt/qemu");
 
+    /** Keeps a list of volume ids somewhat below the length limit of a Linux command line. */
+    public static final int MAX_IDS = 2000;
+
     private final CommandRunner runner;
     private final Duration patience;
     private final List<String> domains;
+    private final List<String> expected;
 
     public Volumes(CommandRunner runner) {
         this(runner, PATIENCE, DOMAINS);
     }
 
     Volumes(CommandRunner runner, Duration patience, List<String> domains) {
+        this(runner, patience, domains, List.of());
+    }
+
+    private Volumes(CommandRunner runner, Duration patience, List<String> domains, List<String> expected) {
         this.runner = runner;
         this.patience = patience;
         this.domains = domains;
+        this.expected = expected;
+    }
+
+    /**
+     * Returns a copy that asks about these volumes even if the node no longer lists them as its own. With volumedriver 6,
+     * only that tells a stopped volume from one that has moved.
+     */
+    public Volumes expecting(List<String> ids) {
+        return new Volumes(runner, patience, domains, ids);
     }
 
     /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
@@ -160,6 +177,9 @@ public final class Volumes {
         Map<String, Object> arguments = new LinkedHashMap<>(request);
         arguments.put("pools", pools);
         arguments.put("domains", domains);
+        if (!expected.isEmpty()) {
+            arguments.put("expect", expected.size() > MAX_IDS ? "all" : expected);
+        }
         // the margin lets the script print its partial results before the timeout kills it
         arguments.put("seconds", MIN_TIMEOUT.minus(MARGIN).toSeconds());
         arguments.put("longest", MAX_TIMEOUT.minus(MARGIN).toSeconds());

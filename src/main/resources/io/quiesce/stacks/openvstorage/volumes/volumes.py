@@ -21,6 +21,7 @@ request = json.loads(sys.argv[2])
 snapshot = str(request.get('snapshot', ''))
 prefix = str(request.get('prefix', ''))
 excepted = set(request.get('except', []))
+expected = request.get('expect', [])  # volume ids, or 'all'
 lines = 0
 
 PATIENCE = request['patience']  # seconds for the owner of a volume to say how it is
@@ -194,11 +195,11 @@ def listed(client, me):
     """The volumes to ask about, and those of others. Clients before 6.0 cannot tell them apart."""
     everything = list(map(str, client.list_volumes()))
     found = [v for v in everything if v not in excepted]
-    if action == 'restart':
+    if action == 'restart' or expected == 'all':
         # a volume that nobody runs is on no node's own list
         return {'ask': found, 'others': []}
     try:
-        own = set(str(v) for v in client.list_volumes(me))
+        own = set(str(v) for v in client.list_volumes(me)).union(expected)
     except TypeError:
         return {'ask': found, 'others': []}
     # one that was deleted meanwhile has no owner any more

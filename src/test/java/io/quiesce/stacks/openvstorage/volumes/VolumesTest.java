@@ -381,6 +381,24 @@ class VolumesTest {
         assertThat(seen.volumes().get(1).why()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, Volumes.MAX_IDS})
+    void tellsAStoppedVolumeFromAMovedOneWithRelease6(int further) {
+        host.file(
+                "/volumes.json",
+                """
+                {"release 6": {}, "/conf/vp1.json": {
+                  "moved": {"owner": "vp1M2", "snapshots": []},
+                  "stopped": {"owner": "vp1M1", "stopped": true, "faults": {"info": ["MaxRedirectsExceededException", "volumeInfo"]}}}}
+                """);
+        List<String> planned = Stream.concat(
+                        IntStream.range(0, further).mapToObj("deleted-%d"::formatted), Stream.of("moved", "stopped"))
+                .toList();
+
+        assertThat(states(volumes.expecting(planned).begin(N1, List.of(VP1), SNAPSHOT)))
+                .isEqualTo(Map.of("moved", VolumeState.NOT_LOCAL, "stopped", VolumeState.UNREACHABLE));
+    }
+
     /** Runs the script with this initial and this maximum time limit, in seconds. */
     private Reading<VolumeReport> listWithin(int seconds, int longest, int patience) {
         String request =

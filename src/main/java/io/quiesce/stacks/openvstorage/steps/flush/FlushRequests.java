@@ -60,7 +60,10 @@ final class FlushRequests {
         Volumes volumes = new Volumes(context.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
         VolumeSample sample = PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
-            Reading<VolumeReport> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(runId));
+            // where all nodes are asked, a stopped volume shows as one that nobody owns
+            List<String> expected = plan.ofOneServer() ? PlannedFlush.expectedOn(plan, target) : List.of();
+            Reading<VolumeReport> reading =
+                    request.ask(volumes.expecting(expected), target, pools, LeftoverNames.snapshot(runId));
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
             }

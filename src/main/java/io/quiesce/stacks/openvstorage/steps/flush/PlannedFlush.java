@@ -61,6 +61,16 @@ public final class PlannedFlush {
                         pool.vpool().equals(volume.vpool()) && pool.volumes().contains(volume.id()));
     }
 
+    /** Returns the ids of the volumes that the node may have stopped since the plan, which must not pass for moved. */
+    static List<String> expectedOn(ShutdownPlan plan, Target target) {
+        Stream<String> planned = plan.pools().stream()
+                .filter(pool -> pool.node().equals(target.node()))
+                .flatMap(pool -> pool.volumes().stream());
+        Stream<String> stuck =
+                plan.notFlushed().stream().map(volume -> volume.volume().replaceFirst(".*/", ""));
+        return Stream.concat(planned, stuck).toList();
+    }
+
     public static Stream<String> volumeKeys(PoolToFlush pool) {
         return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
     }

@@ -118,7 +118,10 @@ public final class SecondFlush {
                 : context.fanOut()
                         .over(
                                 pools.keySet(),
-                                node -> Reading.readable(() ->
-                                        request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
+                                node -> Reading.readable(() -> request.ask(
+                                        volumes.expecting(PlannedFlush.expectedOn(plan, node)),
+                                        node,
+                                        pools.getOrDefault(node, List.of()),
+                                        snapshot)));
     }
 }

@@ -28,9 +28,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerOffProbe {
 
-    /** Keeps the list of excluded volumes somewhat below the length limit of a Linux command line. */
-    private static final int MAX_EXCEPTED = 2000;
-
     private static final Reading<VolumeReport> NOTHING =
             new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
 
@@ -66,7 +63,7 @@ final class PowerOffProbe {
         Set<String> volumesOfOffNodes = plan.pools().stream()
                 .filter(pool -> off.contains(pool.node()))
                 .flatMap(pool -> pool.volumes().stream())
-                .limit(MAX_EXCEPTED)
+                .limit(Volumes.MAX_IDS)
                 .collect(Collectors.toSet());
         return PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
             if (off.contains(target.node())) {

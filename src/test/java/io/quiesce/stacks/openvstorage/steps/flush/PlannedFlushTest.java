@@ -200,6 +200,13 @@ class PlannedFlushTest {
     }
 
     @Test
+    void aNodeIsAskedAboutItsPlannedVolumesAndTheStuckOnes() {
+        ShutdownPlan plan = plan("", PLAN.pools(), Map.of(), new ShutdownPlan.Unflushed("vp1/h", "halted"));
+
+        assertThat(PlannedFlush.expectedOn(plan, Fixtures.at("e1"))).containsExactly("a", "b", "h");
+    }
+
+    @Test
     void aSilentNodeMayOwnAnUnplannedVolumeButAMissingOneOwnsNoneOfASingleServer() {
         Volume unplanned = volume("x", VolumeState.OWNER_DOWN);
         VolumeSample answered = Flush.sample(Map.of(Fixtures.at("e1"), read(seen(unplanned))));
