@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.inventory.Application;
-import io.quiesce.inventory.Cluster;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -10,13 +8,9 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
-import io.quiesce.steps.applications.ApplicationChange.Verb;
-import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Skips applications that are not running. */
@@ -33,10 +27,8 @@ final class HaltOtherApplications implements Step {
 
     private final NodeRounds rounds;
     private final RunValues values;
-    private final StoppedApplications stopped;
 
-    HaltOtherApplications(NodeRounds rounds, RunValues values, StoppedApplications stopped) {
-        this.stopped = stopped;
+    HaltOtherApplications(NodeRounds rounds, RunValues values) {
 
         this.rounds = rounds;
         this.values = values;
@@ -45,22 +37,9 @@ final class HaltOtherApplications implements Step {
     @Override
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
-        Cluster cluster = context.cluster();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         // marked first, so that what is halted before a skip is also halted again after a patch
         values.setDrained(context.runId(), List.of(plan.target()), true);
-        for (Application application : cluster.applications()) {
-            if (plan.applications().contains(application.name())) {
-                Optional<Outcome> unfinished = round.change(Verb.HALT, application, () -> {
-                    round.recordAndOpenChange(record -> record.withApplication(application.name()));
-                    stopped.beforeHalt(context, application, plan.node(), SurveyedRejoin.REJOIN);
-                    return Optional.empty();
-                });
-                if (unfinished.isPresent()) {
-                    return unfinished.get();
-                }
-            }
-        }
-        return round.done();
+        return round.haltApplications(plan).orElseGet(round::done);
     }
 }

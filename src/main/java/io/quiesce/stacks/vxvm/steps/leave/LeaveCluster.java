@@ -97,7 +97,7 @@ final class LeaveCluster implements Step {
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
         List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
         if (!obstacles.isEmpty()) {
-            return round.haltAgain(record).orElseGet(() -> heldUp(round, plan, obstacles));
+            return round.haltApplications(plan).orElseGet(() -> heldUp(round, plan, obstacles));
         }
         round.endWait();
         passPointOfNoReturn(round, plan);

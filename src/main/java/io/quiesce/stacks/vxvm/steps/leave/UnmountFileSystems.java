@@ -99,7 +99,7 @@ final class UnmountFileSystems implements Step {
             return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
-            return round.haltAgain(records.of(round.runId()))
+            return round.haltApplications(plan)
                     .orElseGet(() -> round.failed(
                             VOLUMES_OPEN,
                             "Shared volumes are in use by programs that nobody agreed to cut off: %s."

@@ -20,6 +20,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.Openness;
@@ -138,14 +139,22 @@ public record NodeRound(
     }
 
     /**
-     * Halts the record's applications that somebody has started since; empty if none runs. A retry of a later step does
-     * not return to the first halt.
+     * Halts the plan's applications; empty once none runs. Later steps call it too: somebody may have started one since,
+     * and their retry does not return to the first halt.
      */
-    public Optional<Outcome> haltAgain(LeaveRecord record) {
+    public Optional<Outcome> haltApplications(LeavePlan plan) {
         return context.cluster().applications().stream()
-                .filter(application -> record.applications().contains(application.name()))
-                .flatMap(application -> change(ApplicationChange.Verb.HALT, application, Optional::empty).stream())
+                .filter(application -> plan.applications().contains(application.name()))
+                .flatMap(application -> halt(application).stream())
                 .findFirst();
+    }
+
+    private Optional<Outcome> halt(Application application) {
+        return change(ApplicationChange.Verb.HALT, application, () -> {
+            recordAndOpenChange(record -> record.withApplication(application.name()));
+            rounds.stoppedApplications().beforeHalt(context, application, node.node(), SurveyedRejoin.REJOIN);
+            return Optional.empty();
+        });
     }
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */

@@ -14,6 +14,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.MayStop;
@@ -40,6 +41,7 @@ public final class NodeRounds {
     private final MayStop mayStop;
     private final NodeChanges nodeChanges;
     private final Waits waits;
+    private final StoppedApplications stoppedApplications;
 
     public NodeRounds(
             Decisions decisions,
@@ -49,7 +51,8 @@ public final class NodeRounds {
             SentChanges changes,
             MayStop mayStop,
             NodeChanges nodeChanges,
-            Waits waits) {
+            Waits waits,
+            StoppedApplications stoppedApplications) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
@@ -58,6 +61,7 @@ public final class NodeRounds {
         this.mayStop = mayStop;
         this.nodeChanges = nodeChanges;
         this.waits = waits;
+        this.stoppedApplications = stoppedApplications;
     }
 
     public NodeRound round(Step step, StepContext context, Target node) {
@@ -66,6 +70,10 @@ public final class NodeRounds {
 
     public NodeChanges nodeChanges() {
         return nodeChanges;
+    }
+
+    StoppedApplications stoppedApplications() {
+        return stoppedApplications;
     }
 
     Waits waits() {

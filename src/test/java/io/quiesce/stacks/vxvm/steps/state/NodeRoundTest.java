@@ -42,7 +42,8 @@ class NodeRoundTest {
                 tries.changes(later),
                 new SpareNodes(),
                 null,
-                new Waits(tries.transcript()));
+                new Waits(tries.transcript()),
+                null);
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
