@@ -138,7 +138,7 @@ class ClusterTest(unittest.TestCase):
         quiesce, cluster = self.fixtures.quiesce, self.fixtures.cluster
         self._end_playbook()
         try:
-            if quiesce and quiesce.runs and self._end_runs(quiesce, passed) and cluster:
+            if quiesce and quiesce.runs and self._end_runs(quiesce) and passed and cluster:
                 for node in cluster.nodes_on():
                     expect(f"the removal of the job directories on {node}", lambda: not node.job_directories(), timeout=90)
         except Exception:
@@ -156,25 +156,28 @@ class ClusterTest(unittest.TestCase):
             self._playbook.discard()
             self._playbook = None
 
-    def _end_runs(self, quiesce: Quiesce, passed: bool) -> bool:
-        """Returns whether the product has had the chance to clean up after a test that passed."""
-        runs, quiesce.runs = quiesce.runs, []
+    def _end_runs(self, quiesce: Quiesce) -> bool:
+        """Returns whether the cluster is free. If it is not, the next test gets a new one, and an empty database."""
+        runs, quiesce.runs, free = quiesce.runs, [], False
         try:
             for run in runs:
                 run.save_record(self.logs)
                 self._note_time(run)
             for run in runs:
-                if run.is_active():
+                if run.is_active() and not run.detail().get("noAbort"):
                     run.abort()
-                assert not run.detail().get("kept"), f"{run.runbook} keeps the cluster locked"
-        except AssertionError as obstacle:
-            say(f"the next test gets an empty database, because {obstacle}")
-            quiesce.erase()
-            self.spoil()
-            return False
-        return passed
+            free = not any(run.is_active() or run.detail().get("kept") for run in runs)
+        finally:
+            if not free:
+                quiesce.erase()
+                self.spoil()
+        return free
 
     def _note_time(self, job: Run | Playbook) -> None:
         if seconds := job.seconds():
             say(f"{job.runbook} took {seconds:.1f} s")
             self.timings.append(seconds)
+
+
+class HarnessTest(ClusterTest):
+    """A test of the harness itself, whose failure cannot be the product's fault."""

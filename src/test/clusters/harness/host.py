@@ -72,6 +72,8 @@ class Host:
         self.disk.copy(key.with_suffix(".pub"), "/etc/ssh/ssh_host_ed25519_key.pub")
         for unit in MASKED_UNITS:
             self.disk.link(f"/etc/systemd/system/{unit}", "/dev/null")
+        # Debian 13 would keep /tmp in memory, where `disk` does not see it.
+        self.disk.link("/etc/systemd/system/tmp.mount", "/dev/null")
 
     def add_unit(self, unit: str, text: str, wanted_by: str | None = "multi-user.target") -> None:
         """Writes a unit, such as writer.service, for the next boot."""

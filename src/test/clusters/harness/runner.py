@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from . import sandbox
-from .case import ClusterTest
+from .case import ClusterTest, HarnessTest
 from .errors import HarnessError
 from .machine import say
 
@@ -85,7 +85,9 @@ def _judge(test: unittest.TestCase) -> int:
     broken = [*result.errors, *result.skipped, *result.expectedFailures]
     for _, explanation in (*result.failures, *broken):
         print(explanation, flush=True)
-    return HARNESS_WRONG if broken else PASSED if result.wasSuccessful() else PRODUCT_WRONG
+    if broken or (result.failures and isinstance(test, HarnessTest)):
+        return HARNESS_WRONG
+    return PASSED if result.wasSuccessful() else PRODUCT_WRONG
 
 
 def _line(test: ClusterTest, verdict: int) -> str:

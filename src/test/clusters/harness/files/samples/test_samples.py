@@ -1,0 +1,59 @@
+"""A stack for the tests of the command: each way in which a test can end."""
+import os
+
+from harness import Cluster, ClusterTest, Host
+
+RACE_SECONDS = iter([90, 100, 300, 100, 40, 50])
+
+
+class Broken(Cluster):
+    stack = "hosts"
+
+    def install(self) -> None:
+        raise AssertionError("the cluster has no quorum")
+
+
+class Samples(ClusterTest):
+    def test_one_host(self) -> None:
+        host = Host("ash", 11)
+        host.power_on()
+        host.wait_until_up()
+
+    def test_right(self) -> None:
+        pass
+
+    def test_wrong_product(self) -> None:
+        self.fail("a row is lost")
+
+    def test_broken_cluster(self) -> None:
+        self.use(Broken)
+
+    def test_mistake(self) -> None:
+        raise KeyError("leader")
+
+    def test_skipped(self) -> None:
+        self.skipTest("not today")
+
+    def test_sudden_exit(self) -> None:
+        os._exit(1)
+
+    def test_alert_judge(self) -> None:
+        with self.must_fail("lost"):
+            self.fail("a row is lost")
+
+    def test_blind_judge(self) -> None:
+        with self.must_fail("lost"):
+            pass
+
+    def test_confused_judge(self) -> None:
+        with self.must_fail("lost"):
+            self.fail("a flag is left")
+
+    def test_harsh_judge(self) -> None:
+        with self.must_pass():
+            self.fail("a row is lost")
+
+    def test_roll(self) -> None:
+        self.timings.append(next(RACE_SECONDS))
+
+    test_roll_ansible = test_roll
