@@ -4,7 +4,7 @@ from .api import APPROVAL, Api, Run
 from .case import REBOOTED_ONCE, ClusterTest
 from .cluster import Cluster, Node
 from .errors import HarnessError, expect, wait_for
-from .host import Host, Power
+from .host import Host, Power, power_off
 from .image import Image
 from .machine import REPOSITORY, Result, say
 from .quiesce import Quiesce
@@ -12,5 +12,5 @@ from .witness import Event, Writer
 
 __all__ = [
     "APPROVAL", "REBOOTED_ONCE", "REPOSITORY", "Api", "Cluster", "ClusterTest", "Event", "HarnessError", "Host", "Image", "Node",
-    "Playbook", "Power", "Quiesce", "Result", "Run", "Writer", "expect", "say", "wait_for",
+    "Playbook", "Power", "Quiesce", "Result", "Run", "Writer", "expect", "power_off", "say", "wait_for",
 ]

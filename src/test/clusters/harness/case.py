@@ -99,11 +99,11 @@ class ClusterTest(unittest.TestCase):
         self._playbook = Playbook(file, self._used_cluster(), groups, variables, self.logs / f"{file.stem}.log")
         return self._playbook
 
-    def record(self, file: Path, output: str) -> None:
+    def record(self, file: Path, output: str | bytes) -> None:
         """With --record, saves a real program's output for the fast tests."""
         if self.fixtures.recording:
             file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_text(output)
+            file.write_bytes(output.encode() if isinstance(output, str) else output)
 
     @contextmanager
     def must_pass(self) -> Iterator[None]:

@@ -27,6 +27,7 @@ MASKED_UNITS = """
 """.split()
 START_SYSTEMD = "mount -t cgroup2 cgroup2 /sys/fs/cgroup; hostname -F /etc/hostname; exec /lib/systemd/systemd"
 SYSTEMD_POWER_OFF = signal.SIGRTMIN + 4
+SYSTEMD_REBOOT = signal.SIGRTMIN + 5
 
 
 class Power(enum.Enum):
@@ -133,6 +134,13 @@ class Host:
         self.systemd()
         wait_for(f"sshd on {self}", lambda: self.run("systemctl is-active ssh; systemctl is-active systemd-user-sessions"))
 
+    def reboot(self) -> None:
+        """Reboots in order, and waits until the host accepts logins."""
+        since = time.time()
+        self.systemd().signal(SYSTEMD_REBOOT)
+        wait_for(f"the reboot of {self}", lambda: Power.ON in self.power_since(since), every=0.2)
+        self.wait_until_up()
+
     def press_power_button(self) -> None:
         self.systemd().signal(SYSTEMD_POWER_OFF)
 
@@ -188,3 +196,11 @@ class Host:
     def discard(self) -> None:
         self.cut_power()
         self.disk.discard()
+
+
+def power_off(*hosts: Host) -> None:
+    """Presses all power buttons at once, and waits until the hosts are off."""
+    for host in hosts:
+        host.press_power_button()
+    for host in hosts:
+        host.wait_until_off()

@@ -2,7 +2,7 @@
 import time
 from collections.abc import Callable
 
-from harness import REBOOTED_ONCE, Cluster, ClusterTest, Power, wait_for, witness
+from harness import REBOOTED_ONCE, Cluster, ClusterTest, Power, witness
 from harness.machine import FILES
 
 
@@ -39,12 +39,10 @@ class Example(ClusterTest):
 
     def test_roll_careless(self) -> None:
         def reboot_together() -> None:
-            since = time.time()
             for node in self.cluster.nodes:
                 node.run("systemctl stop ssh")
             for node in self.cluster.nodes:
-                node.attempt("systemctl reboot")
-                wait_for(f"the reboot of {node}", lambda: node.power_since(since) == REBOOTED_ONCE)
+                node.reboot()
 
         with self.must_fail("both were down"):
             self.judge_roll(reboot_together)

@@ -4,7 +4,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from harness import REBOOTED_ONCE, Cluster, HarnessError, Power, sandbox, wait_for
+from harness import REBOOTED_ONCE, Cluster, HarnessError, Power, Writer, power_off, sandbox, wait_for
 from harness.bmc import RESET, SYSTEM
 from harness.case import HarnessTest
 from harness.kernel import Process
@@ -36,9 +36,9 @@ class Hardware(HostTest):
     def test_a_reboot_keeps_the_disk_but_not_the_memory(self) -> None:
         boot_id = self.node.run(f"touch /root/kept /run/lost; {BOOT_ID}")
 
-        self.node.attempt("systemctl reboot")
-        wait_for("the reboot", lambda: self.node.power_since(self.since) == REBOOTED_ONCE)
+        self.node.reboot()
 
+        self.assert_power([self.node], self.since, REBOOTED_ONCE)
         self.assertNotEqual(self.node.run(BOOT_ID), boot_id)
         self.assertEqual(self.node.attempt("ls /root/kept /run/lost").out, "/root/kept\n")
 
@@ -82,10 +82,20 @@ class Hardware(HostTest):
     def test_a_command_that_timed_out_does_not_hold_up_the_shutdown(self) -> None:
         self.assertEqual(self.node.attempt("sleep infinity", timeout=2).code, 124)
 
-        self.node.press_power_button()
-        self.node.wait_until_off()
+        power_off(self.node)
 
         self.assertRaisesRegex(HarnessError, "ash is off", self.node.run, "true")
+
+
+class Evidence(HostTest):
+    def test_a_writer_shows_lost_writes_and_a_pause_that_still_lasts(self) -> None:
+        writer, start = Writer(self.client), self.since - 1000
+        self.client.disk.write(writer.log, f"{start + 1} 1\n{start + 2} 2\n{start + 600} failed\n{start + 601} 3")
+
+        writer.assert_none_lost(lambda: [1, 2])
+        self.assertRaisesRegex(AssertionError, "1 of 2 .* lost", writer.assert_none_lost, lambda: [1])
+        writer.assert_no_pause(start, longer_than=2000)
+        self.assertRaisesRegex(AssertionError, "stood still", writer.assert_no_pause, start, longer_than=900)
 
 
 class Isolation(HostTest):

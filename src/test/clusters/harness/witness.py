@@ -1,12 +1,13 @@
 """Evidence for the judges, from logs on the hosts' disks whose lines begin with the time in seconds since 1970."""
 import re
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from itertools import pairwise
 
 from .errors import expect
 from .host import Host
+from .machine import say
 
 NOTES = "/var/log/notes.log"
 NOTING_SERVICE = """[Service]
@@ -75,3 +76,15 @@ class Writer:
     def assert_writes(self, timeout: float = 60) -> None:
         now = time.time()
         expect(f"a write of the client on {self.host}", lambda: self.writes(now), timeout)
+
+    def assert_no_pause(self, since: float, longer_than: float) -> None:
+        pause = self.longest_pause(since)
+        say(f"the client's longest pause was {pause:.1f} s")
+        assert pause <= longer_than, f"the client stood still for {pause:.1f} s, but {longer_than} s are allowed"
+
+    def assert_none_lost(self, read_back: Callable[[], Iterable[int]]) -> None:
+        """Reads the log before the cluster, because the client goes on writing."""
+        acknowledged = self.acknowledged()
+        assert acknowledged, "the cluster has acknowledged no write"
+        lost = acknowledged.difference(read_back())
+        assert not lost, f"{len(lost)} of {len(acknowledged)} acknowledged writes are lost, such as {min(lost)}"
