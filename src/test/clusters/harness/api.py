@@ -161,10 +161,14 @@ class Run:
     def _wait_until_settled(self) -> None:
         expect(f"the end of {self.runbook}", lambda: bool(self.detail()["settled"]))
 
+    def ended_at(self) -> float | None:
+        ended = self.detail()["run"].get("ended")
+        return datetime.fromisoformat(ended).timestamp() if ended else None
+
     def seconds(self) -> float | None:
         """The time from the approval to the end, if the run has both."""
-        ended = self.detail()["run"].get("ended")
-        return datetime.fromisoformat(ended).timestamp() - self.approved_at if ended and self.approved_at else None
+        ended = self.ended_at()
+        return ended - self.approved_at if ended and self.approved_at else None
 
     def record(self) -> Any:
         return self._api.get(f"/runs/{self.id}/record.json")

@@ -1,5 +1,6 @@
 """The base class of all cluster tests, and what the tests of one invocation share."""
 import re
+import time
 import unittest
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -98,6 +99,12 @@ class ClusterTest(unittest.TestCase):
         say(f"running {file.name}")
         self._playbook = Playbook(file, self._used_cluster(), groups, variables, self.logs / f"{file.stem}.log")
         return self._playbook
+
+    def ended_at(self) -> float:
+        """When this test's last run claimed to be done, or else now. `finish` returns later, after the clean-up."""
+        quiesce = self.fixtures.quiesce
+        ended = quiesce.runs[-1].ended_at() if quiesce and quiesce.runs else None
+        return ended or time.time()
 
     def record(self, file: Path, output: str | bytes) -> None:
         """With --record, saves a real program's output for the fast tests."""

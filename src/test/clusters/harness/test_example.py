@@ -29,6 +29,7 @@ class Example(ClusterTest):
         self.assert_power(self.cluster.nodes, since, REBOOTED_ONCE)
         events = sorted(event for node in self.cluster.nodes for event in witness.events(node, since=since))
         self.assertEqual([event.text for event in events if "ssh" in event.text], ["ssh stops", "ssh up"] * 2, "both were down")
+        self.assertLess(max(node.power_log[-1].time for node in self.cluster.nodes), self.ended_at(), "the last host was not back yet")
 
     def test_roll(self) -> None:
         self.judge_roll(self.start("hosts-rolling-reboot").finish)
