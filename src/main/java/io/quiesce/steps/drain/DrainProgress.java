@@ -4,6 +4,7 @@ import io.quiesce.record.transcript.Sample;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,12 +87,13 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
     }
 
     /**
-     * Returns the pause before the next sample: a tenth of the forecast or, without one, of the time waited. The pause
-     * stays between {@link #MIN_INTERVAL} and {@link #MAX_INTERVAL}. The end of a short drain is thus noticed at once, and hours
-     * of waiting produce only a few hundred samples.
+     * Returns the pause before the next sample: a tenth of the forecast or, without one, of the time waited. An early
+     * forecast is unreliable, so the pause is at most half the time waited. It stays between {@link #MIN_INTERVAL} and
+     * {@link #MAX_INTERVAL}, so hours of waiting produce only a few hundred samples.
      */
     Duration pause(Optional<Duration> forecast) {
         Duration waited = Duration.between(samples.get(0).at(), latest().at());
-        return Pauses.after(forecast.orElse(waited), MIN_INTERVAL, MAX_INTERVAL);
+        return Pauses.after(
+                Collections.min(List.of(forecast.orElse(waited), waited.multipliedBy(5))), MIN_INTERVAL, MAX_INTERVAL);
     }
 }

@@ -85,6 +85,11 @@ class DrainProgressTest {
     }
 
     @Test
+    void aSlowFirstSecondCausesNoLongPause() {
+        assertThat(pause(progress(at(0, 300), at(1, 299)))).isEqualTo(DrainProgress.MIN_INTERVAL);
+    }
+
+    @Test
     void samplesEightHoursOfWaitingAFewHundredTimes() {
         List<Sample> samples = new ArrayList<>(List.of(at(0, 5)));
         while (Duration.between(START, samples.get(samples.size() - 1).at()).compareTo(Duration.ofHours(8)) < 0) {
