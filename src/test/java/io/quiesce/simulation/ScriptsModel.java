@@ -7,6 +7,8 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Clock;
@@ -67,6 +69,10 @@ final class ScriptsModel implements Model {
                 return result;
             }
         };
+        StackFile.read(RunbookFiles.scriptsInJar().getOrDefault("scripts/%s/stack.yml".formatted(stack), ""))
+                .preflight()
+                .forEach(listed ->
+                        check(listed.script().replace(".py", ""), (node, line) -> prints("Nothing is in the way.")));
         check("status", (node, line) -> status());
         check("last", (node, line) -> prints("pg-1 leads.", "node: pg-1: leader"));
         check("may-stop", (node, line) -> {

@@ -23,6 +23,7 @@ public class ScriptedCeph extends ScriptedCluster {
 
     private final Map<String, CommandResult> answers = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
+    private Map<String, String> environment = Map.of();
     private Runnable duringPatch = () -> {};
 
     public ScriptedCeph(Clock clock) {
@@ -48,6 +49,11 @@ public class ScriptedCeph extends ScriptedCluster {
         return List.copyOf(lines);
     }
 
+    /** The variables that the latest script got. */
+    public synchronized Map<String, String> environment() {
+        return environment;
+    }
+
     public synchronized void fix(String script) {
         answers.remove(script);
     }
@@ -58,6 +64,7 @@ public class ScriptedCeph extends ScriptedCluster {
 
     @Override
     public synchronized CommandResult run(Target target, Command command) {
+        command.script().ifPresent(call -> environment = call.environment());
         CommandResult result = super.run(target, command);
         if (command.kind().isAct() && command.line().contains("install-updates")) {
             duringPatch.run();

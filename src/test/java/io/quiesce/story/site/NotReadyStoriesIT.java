@@ -15,6 +15,7 @@ import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,24 @@ class NotReadyStoriesIT extends BatteryStory {
         untilUnlocked(report(name));
 
         assertThat(hosts.ceph.off()).contains("ce-1", "ce-2", "ce-3");
+    }
+
+    @Test
+    void aNoteOnBatteryPassesAGateAlthoughThePlanLackedIt() {
+        ups.approveInAdvance("cluster=ceph");
+        StoryRun run = startOn("ceph", "ceph-shutdown", Map.of());
+        run.asks(PLAN);
+        hosts.ceph.answer("check-health", 1, "A pool is nearly full.\nbattery: note");
+        run.approve()
+                .until(
+                        "three tries of the gate",
+                        () -> Collections.frequency(hosts.ceph.lines(), "check-health.py") > 3);
+        assertThat(hosts.ceph.environment()).doesNotContainKey("QUIESCE_ON_BATTERY");
+
+        report("ceph");
+
+        unattended(run, "a host that is off", () -> !hosts.ceph.off().isEmpty());
+        assertThat(hosts.ceph.environment()).containsEntry("QUIESCE_ON_BATTERY", "yes");
     }
 
     private void withoutRoot() {
