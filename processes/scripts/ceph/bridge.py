@@ -32,6 +32,12 @@ def within(seconds: int, call: Callable[[], Any]) -> Any:
         watchdog.cancel()
 
 
+def send(connection: Any, daemon: str, request: str) -> Any:
+    if daemon.startswith("osd."):
+        return connection.osd_command(int(daemon[len("osd."):]), request, b"")
+    return (connection.mgr_command if daemon == "mgr" else connection.mon_command)(request, b"")
+
+
 def serve() -> None:
     """Answers each line of the input with one line, until the input ends."""
     import rados  # type: ignore[import]
@@ -41,8 +47,10 @@ def serve() -> None:
     print(READY, flush=True)
     for line in sys.stdin:
         daemon, request, seconds = json.loads(line)
-        send = connection.mgr_command if daemon == "mgr" else connection.mon_command
-        code, out, message = within(seconds, lambda: send(json.dumps(request), b""))
+        try:
+            code, out, message = within(seconds, lambda: send(connection, daemon, json.dumps(request)))
+        except rados.Error as error:
+            code, out, message = 1, "", str(error)
         print(json.dumps([abs(code), out, message], default=lambda raw: raw.decode("utf-8", "replace")), flush=True)
 
 

@@ -63,6 +63,12 @@ def send(*queries: Command, after: Sequence[Command] = ()) -> List[Answer]:
     return answers
 
 
+def send_if_connected(*commands: Command) -> None:
+    """Sends commands whose answers decide nothing, unless that would start a `ceph` for each."""
+    if _way:
+        _by_session(_way[0], commands)
+
+
 def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
     why = "neither ceph nor cephadm is installed"
     direct: List[str] = []

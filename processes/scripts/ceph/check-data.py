@@ -2,7 +2,7 @@
 # Checks that the OSDs are up and the PGs are active+clean.
 # uses: cluster.py maintenance.py plugin.py record.py
 import time
-from typing import List, Sequence
+from typing import List, Mapping, Sequence
 
 import maintenance
 import record
@@ -20,7 +20,7 @@ def startable(cluster: Cluster, down: Sequence[str]) -> List[str]:
             if name in down and (osds[name]["in"] or not any(osds[each]["up"] for each in own))]
 
 
-def decide(cluster: Cluster, mute: Sequence[str]) -> Result:
+def decide(cluster: Cluster, mute: Mapping[str, str]) -> Result:
     """`mute` are OSDs that the map has as up, and that do not answer."""
     osds = cluster.osds()
     down = [name for name in osds if name in mute or not osds[name]["up"]]
@@ -36,7 +36,7 @@ def decide(cluster: Cluster, mute: Sequence[str]) -> Result:
         sentence = ", and ".join(facts)
         remedy = record.remedy(cluster, startable(cluster, down))
         advice = f"Start {verb(len(down), 'it', 'them')}, and wait until all {total} PGs are active+clean."
-        return Result(status, sentence[0].upper() + sentence[1:] + ".", cluster.located(down, "down"),
+        return Result(status, sentence[0].upper() + sentence[1:] + ".", cluster.located(down, "down", mute),
                       cluster.cells(down, "down"), remedy, advice if remedy else "")
 
     if not osds:
@@ -62,7 +62,8 @@ def main(_: List[str]) -> Result:
     cluster = read(STATUS, HOSTS, OSDS, RECORD)
     up = [name for name, osd in cluster.osds().items() if osd["up"]]
     mute = silent(up[:1])
-    mute += silent(up[1:MAX_PINGED]) if mute else []
+    if mute:
+        mute.update(silent(up[1:MAX_PINGED]))
     if not mute and any(state & {"peering", "activating", "stale"} for state, _ in cluster.pg_states()):
         # PGs are inactive for a moment whenever an OSD comes or goes.
         time.sleep(PEERING_SECONDS)

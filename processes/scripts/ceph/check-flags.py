@@ -10,6 +10,9 @@ from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, STATUS, Cluster, read
 from plugin import CRITICAL, OK, WARNING, Failure, Result, check, listed, verb
 
 OSD_FLAGS = ("noout", "noin", "noup", "nodown")
+# What keeps a restart or a reboot from ending.
+CONSEQUENCES = {"noup": " Under noup, an OSD that has stopped does not come back.",
+                "norecover": " Under norecover, PGs do not get clean after an OSD has stopped."}
 
 
 class Setting(NamedTuple):
@@ -68,8 +71,9 @@ def decide(cluster: Cluster, part: str = "") -> Result:
     found = list(filter(belongs, settings(cluster)))
     if not found:
         return Result(OK, all_clear)
-    return Result(CRITICAL if any(setting.flag == "pause" for setting in found) else WARNING,
-                  listed(setting.fact for setting in found) + ".",
+    flags = sorted({setting.flag for setting in found})
+    return Result(CRITICAL if "pause" in flags else WARNING,
+                  listed(setting.fact for setting in found) + "." + "".join(CONSEQUENCES.get(flag, "") for flag in flags),
                   [(setting.fact, "by Quiesce" if setting.remedy else "") for setting in found],
                   sorted({(setting.node, setting.flag) for setting in found if setting.node}),
                   next((setting.remedy for setting in found if setting.remedy), ""), advice(found))

@@ -25,6 +25,10 @@ def decide(guests: Sequence[str]) -> Result:
                   [(guest, "") for guest in guests], advice="Migrate the guests or shut them down first.")
 
 
+def qemu_runs() -> bool:
+    return bool(run(["pgrep", "^(qemu-system|qemu-kvm|kvm$)"], 30).text("pgrep", (0, 1)))
+
+
 def is_ceph_host() -> bool:
     node = inventory.read().node(os.environ.get("QUIESCE_NODE", ""))
     return bool(node and ROLES.intersection(node.roles) or units.read())
@@ -37,7 +41,7 @@ def main(arguments: List[str]) -> Result:
     if shutil.which("virsh"):
         names = run(["virsh", "-c", "qemu:///system", "list", "--name"], 30)
         # A host may have virsh and no libvirt daemon. Guests outlive that daemon, though.
-        if names.code == 0 or run(["pgrep", "^(qemu-system|qemu-kvm|kvm$)"], 30).code != 1:
+        if names.code == 0 or qemu_runs():
             guests += filter(None, map(str.strip, names.text("virsh list").splitlines()))
     if shutil.which("pvesh"):
         for kind in ("qemu", "lxc"):

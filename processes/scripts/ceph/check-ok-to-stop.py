@@ -9,7 +9,7 @@ from cluster import FILESYSTEMS, HOSTS, MANAGERS, OSDS, RECORD, STATUS, read
 from plugin import OK, Failure, Result, check, listed
 from spare import ask_osds, ask_standbys, monitors
 
-PARTS = {"--only=mon": (monitors, [RECORD]),
+PARTS = {"--only=mon": (monitors, [OSDS, RECORD]),
          "--only=osd": (ask_osds, [OSDS, RECORD]),
          "--only=standby": (ask_standbys, [MANAGERS, FILESYSTEMS])}
 

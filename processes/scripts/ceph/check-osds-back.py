@@ -46,9 +46,9 @@ def decide(cluster: Cluster, hosts: Sequence[str]) -> Result:
 def main(hosts: List[str]) -> Result:
     cluster = read(OSDS, HOSTS, RECORD)
     result = decide(cluster, hosts)
-    left = silent(doubtful(cluster, hosts)) if result.status == OK else []
+    left = silent(doubtful(cluster, hosts)) if result.status == OK else {}
     if left:
-        return Result(CRITICAL, f"{listed(left)} did not answer.", cluster.located(left, "silent"))
+        return Result(CRITICAL, f"{listed(left)} did not answer.", cluster.located(list(left), "silent", left))
     return result
 
 

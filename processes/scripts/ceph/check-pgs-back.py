@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 # Checks that the PGs have recovered, by reports that are newer than their OSDs' start.
-# uses: cluster.py plugin.py
+# uses: cluster.py plugin.py record.py
 from typing import Any, List, Optional, Set
 
-from cluster import OSDS, PGS, STATUS, Cluster, is_active, read
-from plugin import CRITICAL, OK, Result, check, verb
+import record
+from cluster import HOSTS, OSDS, PGS, RECORD, STATUS, Cluster, hasten_reports, is_active, read
+from plugin import CRITICAL, OK, Result, check, listed, verb
 
 RECOVERING = {"recovering", "recovery_wait", "recovery_toofull", "recovery_unfound"}
 
@@ -21,6 +22,18 @@ def has_recovered(state: Set[str], osds_missing: bool) -> bool:
 def osds_missing(cluster: Cluster) -> bool:
     """The wait for the OSDs comes first. So those that are still down were dead before, or were given up."""
     return any(osd["in"] and not osd["up"] for osd in cluster.osds().values())
+
+
+def relapsed(cluster: Cluster) -> Optional[Result]:
+    """An OSD that fails during the recovery has passed the wait for the OSDs, and nobody has given it up."""
+    before, osds = record.of(cluster), cluster.osds()
+    stopped = set(osds) if before.shutdown else cluster.daemons_on(before.hosts)
+    awaited = stopped.difference(before.down, cluster.daemons_on(cluster.inventory.skipped))
+    left = [name for name in cluster.osds_down()
+            if name in awaited and osds[name]["in"] and osds[name]["up_from"] > before.epoch]
+    if not left:
+        return None
+    return Result(CRITICAL, f"{listed(left)} came back, but {verb(len(left))} down again.", cluster.located(left, "down"))
 
 
 def by_summary(cluster: Cluster) -> Optional[Result]:
@@ -57,8 +70,12 @@ def by_reports(cluster: Cluster) -> Result:
 
 
 def main(_: List[str]) -> Result:
-    cluster = read(STATUS, OSDS)
-    return by_summary(cluster) or by_reports(Cluster({**cluster.answers, **read(PGS).answers}, cluster.inventory))
+    cluster = read(STATUS, OSDS, HOSTS, RECORD)
+    result = (relapsed(cluster) or by_summary(cluster)
+              or by_reports(Cluster({**cluster.answers, **read(PGS).answers}, cluster.inventory)))
+    if result.status != OK:
+        hasten_reports(cluster)
+    return result
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ from typing import List
 import maintenance
 import record
 from cephcli import NoQuorum
-from cluster import HOSTS, RECORD, STATUS, Cluster, read
+from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, read
 from plugin import CRITICAL, OK, WARNING, Result, check, verb
 
 
@@ -22,7 +22,7 @@ def decide(cluster: Cluster) -> Result:
 
 def main(_: List[str]) -> Result:
     try:
-        cluster = read(STATUS, HOSTS, RECORD)
+        cluster = read(STATUS, HOSTS, OSDS, RECORD)
         return maintenance.advised(cluster, decide(cluster))
     except NoQuorum:
         return Result(CRITICAL, "The monitors have no quorum.", remedy="ceph-restart",

@@ -3,14 +3,15 @@
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Set, Tuple
 
 import inventory
-from cephcli import Command, ceph, parsed, send, title
-from plugin import Failure, listed
+from cephcli import Command, ceph, parsed, send, send_if_connected, title
+from plugin import Failure, last_line, listed
 
 STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS = "status", "node ls", "osd dump", "mgr dump", "fs dump"
 PGS, RECORD = "pg dump pgs", "config-key dump quiesce/"
 GATEWAYS = {"rgw": "object gateway", "rgw-nfs": "NFS gateway", "tcmu-runner": "iSCSI gateway"}
 NOT_JOINABLE = 1
 PING_SECONDS = 10
+MAX_HASTENED = 16
 
 
 class Cluster:
@@ -75,10 +76,11 @@ class Cluster:
                 found.setdefault(names[placement[daemon]], []).append(daemon)
         return found
 
-    def located(self, daemons: Sequence[str], state: str) -> List[Tuple[str, str]]:
+    def located(self, daemons: Sequence[str], state: str, errors: Mapping[str, str] = {}) -> List[Tuple[str, str]]:
         """Returns a check's objects, such as ("osd.3", "down on ce-4")."""
         nodes = {daemon: node for node, own in self.by_node(daemons).items() for daemon in own}
-        return [(daemon, f"{state} on {nodes[daemon]}" if daemon in nodes else state) for daemon in daemons]
+        states = [(daemon, f"{state} on {nodes[daemon]}" if daemon in nodes else state) for daemon in daemons]
+        return [(daemon, f"{text}, {errors[daemon]}" if daemon in errors else text) for daemon, text in states]
 
     def cells(self, daemons: Sequence[str], state: str) -> List[Tuple[str, str]]:
         """Returns a check's nodes, such as ("ce-4", "osd.3 and osd.4 down")."""
@@ -139,10 +141,17 @@ def read(*queries: str, after: Sequence[Command] = ()) -> Cluster:
     return Cluster(dict(zip(queries, values)), inventory.read())
 
 
-def silent(osds: Sequence[str]) -> List[str]:
-    """Asks OSDs themselves. The OSD map keeps the last ones to stop as up, and all of them under nodown."""
+def silent(osds: Sequence[str]) -> Dict[str, str]:
+    """Returns the error of each OSD that does not answer. The map keeps the last to stop as up, and all under nodown."""
     answers = send(*[ceph("tell", osd, "version", timeout_seconds=PING_SECONDS) for osd in osds])
-    return [osd for osd, answer in zip(osds, answers) if answer.code != 0]
+    return {osd: last_line(answer.err) or "no answer" for osd, answer in zip(osds, answers) if answer.code != 0}
+
+
+def hasten_reports(cluster: Cluster) -> None:
+    """Asks the OSDs to report on their PGs now, instead of within five seconds. A large cluster is spared that."""
+    up = [name for name, osd in cluster.osds().items() if osd["up"]]
+    if len(up) <= MAX_HASTENED:
+        send_if_connected(*[ceph("tell", osd, "flush_pg_stats", timeout_seconds=PING_SECONDS) for osd in up])
 
 
 def is_active(states: Set[str]) -> bool:

@@ -13,6 +13,7 @@ GATEWAY = re.compile(r"ceph-(?:radosgw@(?:rgw\.)?|[0-9a-f-]{36}@(rgw|nfs|iscsi|n
 class HostUnits(NamedTuple):
     daemons: List[units.Unit]
     disabled: List[str]
+    enabled_until_reboot: List[str]
 
     def is_held(self, unit: units.Unit) -> bool:
         """Tells whether its ceph-FSID.target is disabled, as in cephadm's maintenance mode."""
@@ -20,7 +21,7 @@ class HostUnits(NamedTuple):
 
 
 def parse(text: str) -> HostUnits:
-    found = HostUnits(units.parse(text), [])
+    found = HostUnits(units.parse(text), [], [])
     for block in filter(str.strip, text.split("\n\n")):
         fields = {key: value for key, _, value in (line.partition("=") for line in block.splitlines())}
         gateway = GATEWAY.fullmatch(fields["Id"])
@@ -30,6 +31,8 @@ def parse(text: str) -> HostUnits:
                                             fields["UnitFileState"].startswith("enabled")))
         elif fields["UnitFileState"] == "disabled":
             found.disabled.append(fields["Id"])
+        elif fields["UnitFileState"] == "enabled-runtime":
+            found.enabled_until_reboot.append(fields["Id"])
     return found
 
 

@@ -15,7 +15,7 @@ import record
 import services
 import spare
 from cephcli import NoQuorum, polls
-from cluster import FILESYSTEMS, HOSTS, MANAGERS, OSDS, RECORD, STATUS, Cluster, read
+from cluster import FILESYSTEMS, HOSTS, MANAGERS, OSDS, RECORD, STATUS, Cluster, hasten_reports, read
 from plugin import CRITICAL, OK, WARNING, Failure, Result, check, listed, verb
 
 data, flags, health, pgs = (import_module("check-" + name) for name in ("data", "flags", "health", "pgs-back"))
@@ -35,7 +35,8 @@ def is_settling(cluster: Cluster, now: float) -> bool:
 def has_left(cluster: Cluster, hosts: Sequence[str]) -> bool:
     """Tells whether these hosts are out of service, or on their way. A dead disk that is marked out does not count."""
     down = cluster.monitors_down() + [osd for osd in cluster.osds_down() if cluster.osds()[osd]["in"]]
-    return bool(cluster.daemons_on(hosts).intersection(down) or set(hosts).intersection(record.of(cluster).hosts))
+    prepared = [host for host, osds in record.of(cluster).hosts.items() if not osds or any(map(cluster.has_noout, osds))]
+    return bool(cluster.daemons_on(hosts).intersection(down) or set(hosts).intersection(prepared))
 
 
 def discounted(cluster: Cluster, hosts: Sequence[str]) -> Cluster:
@@ -109,6 +110,7 @@ def settled(hosts: Sequence[str]) -> Cluster:
             "unknown" in state for state, _ in cluster.pg_states())
         if not awaits_reports and (has_left(cluster, hosts) or not is_settling(cluster, time.time())):
             break
+        hasten_reports(cluster)
     return cluster
 
 

@@ -62,11 +62,18 @@ def save(record: Record, cluster: Cluster) -> None:
         raise Failure(f"The config-key {KEY} does not hold what was written.")
 
 
+def is_outdated(cluster: Cluster) -> bool:
+    """Tells whether somebody has ended the recorded shutdown by hand: noout is gone, and most OSDs have started since."""
+    record = of(cluster)
+    started = [osd["up_from"] > record.epoch for name, osd in cluster.osds().items() if name not in record.down]
+    return not cluster.has_noout() and 2 * sum(started) > len(started)
+
+
 def osds_were_stopped(cluster: Cluster) -> bool:
     """Tells whether an earlier shutdown has stopped the OSDs. The map keeps up to 30 % of them as up."""
     record = of(cluster)
     expected = [osd for name, osd in cluster.osds().items() if name not in record.down]
-    return record.shutdown and 2 * sum(osd["up"] for osd in expected) < len(expected)
+    return record.shutdown and not is_outdated(cluster) and 2 * sum(osd["up"] for osd in expected) < len(expected)
 
 
 def is_past_clients(cluster: Cluster) -> bool:
@@ -102,7 +109,7 @@ def remedy(cluster: Cluster, down: Sequence[str], but: Sequence[str] = ()) -> st
     but = [*but, *maintenance.nodes(cluster)]
     nodes: List[str] = [node for node in cluster.by_node(down) if cluster.inventory.node(node) and node not in but]
     stopped: Optional[str] = next((node for node in nodes if node in record.hosts), None)
-    if nodes and record.closed:
+    if nodes and record.closed and not is_outdated(cluster):
         return "ceph-restart"
     if stopped or len(nodes) == 1:
         return f"ceph-start-host {stopped or nodes[0]}"

@@ -25,6 +25,8 @@ Request = Tuple[str, Dict[str, Any]]
 
 def request(words: Sequence[str]) -> Optional[Request]:
     """Translates the words that follow `ceph`. Returns None for a command that only `ceph` itself can send."""
+    if words[0] == "tell" and list(words[2:]) == ["flush_pg_stats"]:
+        return words[1], {"prefix": words[2], "format": "json"}
     prefix = " ".join(words[:2])
     if prefix not in COMMANDS:
         return None

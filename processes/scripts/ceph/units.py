@@ -19,6 +19,10 @@ class Unit(NamedTuple):
     def is_stopped(self) -> bool:
         return self.state in ("inactive", "failed")
 
+    def fsid(self) -> str:
+        """Is empty for a unit from packages."""
+        return "" if self.name.startswith(f"ceph-{self.kind}@") else self.name.partition("@")[0][len("ceph-"):]
+
 
 def parse(text: str) -> List[Unit]:
     units = []

@@ -12,9 +12,14 @@ def log(line):
         print(line, file=file)
 
 
+class Error(Exception):
+    pass
+
+
 class Rados:
     def __init__(self, conffile):
         self.keys, self.noout, self.active = {}, [], "basalt"
+        self.has_reports = not (STATE / "old-reports").exists()
 
     def conf_parse_env(self):
         pass
@@ -25,7 +30,12 @@ class Rados:
             raise PermissionError()
 
     def mon_command(self, text, _):
+        if (STATE / "broken").exists():
+            raise Error("RADOS connection was shutdown")
         return self._answer("mon", json.loads(text))
+
+    def osd_command(self, number, text, _):
+        return self._answer("osd.%d" % number, json.loads(text))
 
     def mgr_command(self, text, _):
         if (STATE / "no-manager").exists():
@@ -40,6 +50,8 @@ class Rados:
             self.keys[request["key"]] = request["val"]
         elif prefix == "osd set-group":
             self.noout = request["who"]
+        elif prefix == "flush_pg_stats":
+            self.has_reports = True
         elif prefix == "mgr fail":
             self.active = "slate"
         elif prefix == "osd ok-to-stop" and len(request["ids"]) > 2:
@@ -56,6 +68,8 @@ class Rados:
         found = json.loads((ANSWERS / (query.replace("_brief", "").replace(" ", "-") + ".json")).read_text())
         if query == "mgr dump":
             found["active_name"] = self.active
+        if query == "pg dump pgs" and not self.has_reports:
+            found["pg_stats"][0]["reported_epoch"] = 1
         for osd in found["osds"] if query == "osd dump" else ():
             osd["state"] += ["noout"] * (f"osd.{osd['osd']}" in self.noout)
         return found

@@ -16,7 +16,7 @@ case "$1 $2" in
   "config-key set") printf %s "$4" | sed 's/"/\\\\"/g; s|.*|{"quiesce/before":"&"}|' > "$PATH/record" ;;
   "config-key dump") cat "$PATH/record" ;;
   "status -f") cat "$ANSWERS/status.json" ;;
-  "node ls"|"osd dump") cat "$ANSWERS/$1-$2.json" ;;
+  "node ls"|"osd dump"|"fs dump") cat "$ANSWERS/$1-$2.json" ;;
 esac"""
 
 
@@ -45,7 +45,7 @@ class Calls(Host):
         self.install("ceph", NO_KEY)
         self.assertEqual(self.call("check-quorum.py")[0], 69)
 
-    def test_cephadm_without_the_library_serves_three_queries_with_one_more_container(self):
+    def test_cephadm_without_the_library_serves_all_queries_with_one_more_container(self):
         self.install("ceph", f'[ -n "$INSIDE" ] || {{ {NO_KEY}; }}\n{CEPH}')
         self.install("cephadm", 'echo Inferring fsid >&2; echo "$1" >> "$PATH/starts"; shift 2; INSIDE=1 "$@"')
 
@@ -78,6 +78,13 @@ class Calls(Host):
         for body in ("echo HEALTH_OK", "echo '{}'", "exit 124", "exit 22"):
             self.install("ceph", body)
             self.assertEqual(self.call("check-health.py")[0], 3, body)
+
+    def test_an_osd_that_refuses_a_question_is_named_with_cephs_error(self):
+        self.install("ceph", f'[ "$3" != tell ] || {{ echo "Error EACCES: access denied" >&2; exit 13; }}\n{CEPH}')
+        (self.bin / "record").write_text(r'{"quiesce/before": "{\"format\":1,\"shutdown\":true,\"epoch\":38}"}')
+
+        for name in ("check-data.py", "check-osds-back.py"):
+            self.assertRegex(self.call(name)[1], "object: osd.0: .*EACCES: access denied")
 
     def test_a_change_that_is_accepted_and_has_no_effect_fails(self):
         self.install("ceph", CEPH)

@@ -72,7 +72,7 @@ class OkToStop(unittest.TestCase):
 
 class State(unittest.TestCase):
     def data(self, bed, *silent):
-        result = script("check-data").decide(bed, silent)
+        result = script("check-data").decide(bed, dict.fromkeys(silent, "timed out"))
         return result.status, result.remedy
 
     def test_a_sound_cluster_passes_each_check(self):
@@ -112,6 +112,11 @@ class State(unittest.TestCase):
         self.assertEqual(flags(Bed().noout().recorded(shutdown=True, noout=True)).remedy, "ceph-restart")
         self.assertEqual(flags(Bed().noout(3).recorded(hosts={"gravel": ["osd.3"]})).remedy, "ceph-start-host gravel")
 
+    def test_a_flag_that_bars_the_way_back_says_so(self):
+        bed = Bed().osd(3, state=["exists", "up", "noup"])
+
+        self.assertIn("does not come back", script("check-flags").decide(bed).sentence)
+
     def test_health_leaves_out_what_is_muted_or_reported_elsewhere(self):
         bed = Bed()
         bed[cluster.STATUS]["health"]["checks"] = {
@@ -147,7 +152,7 @@ class State(unittest.TestCase):
         bed = Bed().in_maintenance("slate").without_monitor("slate").stopped(2)
 
         results = [script(name).decide(bed) for name in ("check-quorum", "check-flags", "check-health")]
-        results = [script("maintenance").advised(bed, each) for each in results + [script("check-data").decide(bed, [])]]
+        results = [script("maintenance").advised(bed, each) for each in results + [script("check-data").decide(bed, {})]]
 
         for result in results:
             self.assertEqual((result.status, result.remedy), (WARNING, ""))

@@ -32,6 +32,11 @@ class BeforeTheReboot(unittest.TestCase):
         self.assertEqual(self.check.warnings(bed, ["gravel"]).status, OK)
         self.assertEqual(names(self.check.warnings(bed, ["slate"])), ["osd.3", "osd.4", "noout is set on gravel"])
 
+    def test_the_record_of_a_host_that_was_put_back_by_hand_excuses_nothing(self):
+        bed = Bed().recorded(hosts={"gravel": ["osd.3", "osd.4"]}).with_health("SLOW_OPS").pgs("active+undersized")
+
+        self.assertEqual(names(self.check.warnings(bed, ["gravel"])), ["SLOW_OPS", "PGs not recovered"])
+
     def test_clock_skew_and_stale_pgs_are_waited_out_only_just_after_a_change(self):
         changed = Bed()[cluster.STATUS]["osdmap"]["osd_up_since"]
 
@@ -159,6 +164,21 @@ class OneConnection(Host):
         codes = [session.ask(script("session").request(words), 1).code for words in (["pg", "dump", "pgs"], ["status"])]
 
         self.assertEqual((codes, self.requests()), ([124, 124], ["connect"]))
+
+    def test_an_error_of_the_library_is_shown(self):
+        (self.bin / "broken").touch()
+
+        code, out = self.call("check-health.py")
+
+        self.assertEqual(code, UNKNOWN)
+        self.assertIn("RADOS connection was shutdown", out)
+
+    def test_the_osds_are_asked_for_the_reports_that_the_wait_lacks(self):
+        (self.bin / "old-reports").touch()
+
+        self.assertEqual(self.call("check-recovered.py", '{"health": [], "running": {}}', "basalt")[0], OK)
+        self.assertEqual([line.split()[0] for line in self.requests() if "flush_pg_stats" in line],
+                         ["osd.0", "osd.1", "osd.2", "osd.3", "osd.4"])
 
     def test_a_command_with_other_arguments_is_left_to_ceph(self):
         for words in ("osd dump 7", "mgr fail", "osd ok-to-stop", "tell osd.0 version"):

@@ -37,6 +37,14 @@ class Flags(unittest.TestCase):
         self.assertEqual((before.noout, before.closed, before.filesystems, before.down), (False, False, [], ["osd.4"]))
         self.assertFalse(record.is_past_clients(bed))
 
+    def test_a_shutdown_that_was_undone_by_hand_does_not_explain_a_later_outage(self):
+        bed = Bed().recorded(epoch=38, shutdown=True, closed=True, noout=True).osd(0, 1, 2, 3, 4, up_from=50)
+        self.assertEqual(record.remedy(bed, ["osd.3"]), "ceph-start-host gravel")
+
+        bed.osd(2, 3, 4, up=0)
+        self.assertFalse(record.is_past_clients(bed))
+        self.assertFalse(record.is_past_clients(bed.recorded(script("record-state").decide(bed))))
+
     def test_without_a_record_nothing_is_undone_unasked(self):
         bed = Bed().noout().docs(max_mds=0)
         bed[cluster.OSDS]["crush_node_flags"]["gravel"] = ["noout"]
@@ -104,6 +112,15 @@ class Waits(unittest.TestCase):
         self.assertIsNone(summary(Bed().osd(2, up=0).pgs("active+undersized+degraded")))
         self.assertEqual(summary(Bed().pgs("active+undersized+degraded")).status, 2)
         self.assertEqual(summary(Bed().osd(2, up=0).pgs("undersized+peered")).status, 2)
+
+    def test_an_osd_that_came_back_and_failed_again_does_not_pass_as_dead_before(self):
+        relapsed = script("check-pgs-back").relapsed
+
+        self.assertEqual(names(relapsed(stop_gravel(Bed()).osd(3, up_from=50))), ["osd.3"])
+        self.assertEqual(names(relapsed(shut_down(Bed()).osd(0, up=0, up_from=50))), ["osd.0"])
+        self.assertIsNone(relapsed(stop_gravel(Bed()).osd(0, up=0, up_from=50)))
+        self.assertIsNone(relapsed(stop_gravel(Bed().osd(3, up=0)).osd(3, up_from=50)))
+        self.assertIsNone(relapsed(shut_down(Bed(skipped="gravel")).osd(3, up=0, up_from=50)))
 
     def test_cephfs_needs_each_rank_unless_it_is_down(self):
         cephfs = script("check-cephfs-back").decide

@@ -233,9 +233,9 @@ def osd_dump(now, words):
     flags = (by_operator + "," if by_operator else "") + ALWAYS_SET
     osds = [osd_entry(now, number) for number in ceph_cluster.osds()]
     used = {name: {"rbd" if any(image.startswith(name + "/") for image in node_state.cluster()["images"]) else "mgr_devicehealth": {}} for name in node_state.cluster()["pools"].values()}
-    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, **peering(now), "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
+    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, **peering(now), "cache_mode": "none", "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
     found = {"epoch": now.saved["epoch"], "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")), "pools": pools, "osds": osds,
-             "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "device_class_flags": {}}
+             "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "device_class_flags": {}, "require_osd_release": VERSION["release"]}
     lines = ["epoch %d" % found["epoch"], "fsid " + found["fsid"], "flags " + flags]
     return "\n".join(lines + ["osd.%d %s %s" % (each["osd"], "up" if each["up"] else "down", "in" if each["in"] else "out") for each in osds]), found
 

@@ -81,6 +81,7 @@ final class CephScripts extends ScriptedCeph {
                 .toList();
         return switch (script) {
             case "check-guests" -> prints("No guest runs.");
+            case "check-requirements" -> ok();
             case "check-daemons" -> report(WARNING, state.down(own), START_HOST + node);
             case "check-stopped" -> own.stream().anyMatch(state::runs) ? says(CRITICAL, "Daemons still run.") : ok();
             case "stop-daemons" -> change(script, () -> chosen.forEach(state::stop));
@@ -110,6 +111,7 @@ final class CephScripts extends ScriptedCeph {
             case "check-ok-to-stop" -> mayStop(hosts, false);
             case "check-host",
                     "check-roles",
+                    "check-layout",
                     "check-health",
                     "check-unknown-clients",
                     "check-cephfs-back",
