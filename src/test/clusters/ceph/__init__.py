@@ -1,0 +1,1 @@
+"""Ceph on four hosts, with a client that keeps writing."""

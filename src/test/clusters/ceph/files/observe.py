@@ -1,0 +1,37 @@
+#!/usr/bin/python3
+"""Gathers the judge's evidence over one connection to Ceph.
+
+`observe.py maps EPOCH` prints each OSD map from that epoch on.
+`observe.py pgs` keeps printing the time, whether all PGs are clean, and for each OSD the epoch of its oldest report.
+"""
+import json
+import sys
+import time
+from typing import Any
+
+import rados  # type: ignore[import]
+
+
+def print_maps(cluster: Any, first: int) -> None:
+    def dump(**arguments: int) -> Any:
+        return json.loads(cluster.mon_command(json.dumps({"prefix": "osd dump", "format": "json", **arguments}), b"")[1])
+    print(json.dumps([dump(epoch=epoch) for epoch in range(first, dump()["epoch"] + 1)]))
+
+
+def watch_pgs(cluster: Any) -> None:
+    while True:
+        code, out, _ = cluster.mgr_command(json.dumps({"prefix": "pg dump", "dumpcontents": ["pgs"], "format": "json"}), b"")
+        pgs = json.loads(out).get("pg_stats", []) if code == 0 and out else []
+        oldest = {osd: min(int(pg["reported_epoch"]) for pg in pgs if osd in pg["acting"])
+                  for osd in {osd for pg in pgs for osd in pg["acting"]}}
+        clean = bool(pgs) and all(pg["state"].startswith("active+clean") for pg in pgs)
+        print(time.time(), json.dumps({"clean": clean, "oldest": oldest}), flush=True)
+        time.sleep(0.3)
+
+
+if __name__ == "__main__":
+    with rados.Rados(conffile="") as connection:
+        if sys.argv[1] == "maps":
+            print_maps(connection, int(sys.argv[2]))
+        else:
+            watch_pgs(connection)

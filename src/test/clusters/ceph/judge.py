@@ -1,0 +1,138 @@
+"""What must be true after each procedure, whoever carries it out. The evidence comes from Ceph, the client and the power."""
+import json
+import time
+from collections.abc import Callable, Set
+
+from harness import REBOOTED_ONCE, ClusterTest, Node, Power, Writer, say, wait_for, witness
+
+from .cluster import Ceph, Layout, OsdMap
+
+MAX_PAUSE_SECONDS = 10
+# The monitors look for OSDs to mark out every five seconds.
+MARK_OUT_SECONDS = 12
+PG_LOG = "/var/log/pgs.log"
+
+
+class CephTest(ClusterTest):
+    layout = Layout()
+    quiesce_settings = {"quiesce.drain.stuck-after": "90s"}
+
+    def setUp(self) -> None:
+        self.ceph = self.use(Ceph, self.layout)
+
+    def begin_whole(self, with_quiesce: bool = True) -> None:
+        if self.ceph.servers_on() != self.ceph.servers:
+            self.spoil()
+            self.setUp()
+        if with_quiesce:
+            self.quiesce()
+        self.ceph.wait_until_whole()
+        with self.must_pass():
+            self.ceph.ledger.assert_writes(timeout=120)
+
+    def judge_whole(self, dead_osds: int = 0, flags: Set[str] = frozenset()) -> None:
+        self.assertEqual(self.ceph.servers_on(), self.ceph.servers, "hosts are off")
+        self.assertEqual(len(self.ceph.running("mon")), len(self.ceph.monitors), "monitors do not run")
+        self.assertEqual(self.ceph.lacking(dead_osds), "", "the cluster is not whole")
+        self.assertEqual(self.ceph.osd_map().flags, flags, "the flags are not as before")
+        self.assertEqual(self.ceph.ask("config-key dump quiesce/"), {}, "a record is left in the cluster")
+        self.ceph.ledger.assert_writes()
+        self.judge_records("rbd")
+
+    def judge_records(self, kind: str) -> None:
+        acknowledged = Writer(self.ceph.clay, f"/var/log/{kind}.log").acknowledged()
+        found = self.ceph.clay.attempt(f"timeout --signal=KILL 120 client.py read {kind}")
+        self.assertEqual(found.code, 0, f"the records cannot be read: {found.err}")
+        self.assertFalse(acknowledged - set(map(int, found.out.split())), "acknowledged records are lost")
+        say(f"all {len(acknowledged)} acknowledged records are there")
+
+    def judge_service(self, since: float, before: OsdMap) -> None:
+        pause = self.ceph.ledger.longest_pause(since)
+        say(f"the client's longest pause was {pause:.1f} s")
+        self.assertFalse({osd for each in self.ceph.osd_maps(before) for osd in each.out}, "OSDs were marked out")
+        self.assertLessEqual(pause, MAX_PAUSE_SECONDS, "the client stood still")
+
+    def judge_shutdown(self, procedure: Callable[[], object]) -> None:
+        ceph, since = self.ceph, time.time()
+
+        procedure()
+
+        self.assert_power(ceph.servers, since, [Power.HALTED])
+        self.assert_power([ceph.clay], since, [])
+        self.assertEqual(witness.events(ceph.clay, ceph.ledger.log)[-1].text, "closed", "the client was not stopped in order")
+
+    def judge_stop_of_gravel(self, procedure: Callable[[], object]) -> None:
+        ceph, since, before = self.ceph, time.time(), self.ceph.osd_map()
+
+        procedure()
+
+        self.assert_power([ceph.gravel], since, [Power.HALTED])
+        self.assert_power([*ceph.monitors, ceph.clay], since, [])
+        with ceph.impatience():
+            time.sleep(MARK_OUT_SECONDS)
+        self.judge_service(since, before)
+
+    def judge_refusal(self, runbook: str, *nodes: Node) -> None:
+        ceph, since, before = self.ceph, time.time(), self.ceph.osd_map()
+        daemons = ceph.running("osd") | ceph.running("mon")
+
+        def is_harmed() -> bool:
+            return not daemons <= ceph.running("osd") | ceph.running("mon")
+
+        run = self.start(runbook, node=",".join(node.name for node in nodes))
+        run.follow(is_harmed, answers={"Task_ResolveFailure": "abandon"}, may_block=True)
+
+        self.assertFalse(is_harmed(), "a daemon was stopped")
+        self.assert_power(ceph.nodes, since, [])
+        self.assertEqual({osd for each in ceph.osd_maps(before) for osd in each.down}, before.down, "an OSD was down")
+        self.assertEqual(ceph.osd_map().flags, before.flags, "the flags have changed")
+
+    def judge_roll(self, procedure: Callable[[Callable[[], None]], object]) -> None:
+        """The procedure must keep calling its argument, which watches the OSDs' processes."""
+        ceph, before = self.ceph, self.ceph.osd_map()
+        processes = {node: node.processes("ceph-osd") for node in ceph.servers}
+        stopped: dict[Node, float] = {}
+
+        def watch() -> None:
+            now = {node: node.processes("ceph-osd") for node in ceph.servers}
+            for node in ceph.servers:
+                if processes[node] - now[node]:
+                    stopped.setdefault(node, time.time())
+            self.judge_one_at_a_time([node for node in ceph.servers if not now[node]])
+
+        ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs")
+        wait_for("the first report on the PGs", lambda: ceph.observer.disk.lines(PG_LOG))
+        with ceph.impatience():
+            since = time.time()
+            procedure(watch)
+            ended = time.time()
+        ceph.observer.run("systemctl is-active pgs; systemctl stop pgs")
+
+        self.assert_power(ceph.servers, since, REBOOTED_ONCE)
+        self.assert_power([ceph.clay], since, [])
+        self.judge_turns(ceph.osd_maps(before), stopped, ended)
+        self.judge_service(since, before)
+        self.judge_whole()
+
+    def judge_one_at_a_time(self, down: list[Node]) -> None:
+        assert len(down) <= 1, f"too early: {down} were down at the same time"
+
+    def judge_turns(self, maps: list[OsdMap], stopped: dict[Node, float], ended: float) -> None:
+        """A turn is over when the host's OSDs are up, and all PGs are clean by reports that are newer than that."""
+        osds = self.ceph.osds
+        for each in maps:
+            self.judge_one_at_a_time([node for node in osds if each.down & osds[node]])
+        # Ceph may learn that an OSD has gone only after the boot.
+        went = {node: min([stopped[node], *(each.time for each in maps if each.down & osds[node])]) for node in osds}
+        looks = [(event.time, json.loads(event.text)) for event in witness.events(self.ceph.observer, PG_LOG)]
+        for node in sorted(went, key=went.__getitem__):
+            following = min((other for other in went.values() if other > went[node]), default=ended)
+            last = [each for each in maps if each.time < following][-1]
+            starts = {osd: last.up_from[osd] for osd in osds[node]}
+            up = max((each.time for each in maps if each.epoch in starts.values()), default=0)
+            assert up > went[node] and not last.down & osds[node], f"too early: the OSDs of {node} were not up yet"
+            clean = [at for at, look in looks if up < at < following and look["clean"]
+                     and all(look["oldest"].get(str(osd), 0) >= epoch for osd, epoch in starts.items())]
+            assert clean, f"too early: the PGs were not clean yet after {node}"
+            say(f"{node}: OSDs down for {up - went[node]:.1f} s, PGs clean {clean[0] - up:.1f} s later, "
+                f"then {following - clean[0]:.1f} s until the next stop or the end")
