@@ -32,9 +32,9 @@ def of_units(host: host_units.HostUnits, roles: Sequence[str]) -> Iterator[Unmet
         if not unit.enabled or (unit.kind != "osd" and unit.name in host.enabled_until_reboot):
             yield Unmet(unit.daemon, "A daemon whose unit is not enabled does not come back after the boot.",
                         "Enable the unit with systemctl enable.")
-    if any(map(host.is_held, own)):
-        yield Unmet("disabled target", "No daemon comes back while ceph-FSID.target is disabled.",
-                    "End cephadm's maintenance mode, or enable the target.")
+    for target in sorted({unit.target() for unit in own if unit.name not in host.enabled_until_reboot} & set(host.disabled)):
+        yield Unmet(target, "The daemons of a disabled target may not come back after the boot.",
+                    "Enable the target, or end cephadm's maintenance mode if the host is in it.")
     if len({unit.fsid() for unit in running}) > 1:
         yield Unmet("several clusters", "Daemons of several clusters would stop, but only one cluster is asked.",
                     "Take the other cluster's daemons out of service first.")

@@ -1,4 +1,4 @@
-# All that systemd knows of Ceph on this host: the daemons, the gateways, and the target that cephadm groups them in.
+# All that systemd knows of Ceph on this host: the daemons, the gateways, and the targets that group them.
 # uses: plugin.py units.py
 import re
 from typing import List, NamedTuple
@@ -17,7 +17,7 @@ class HostUnits(NamedTuple):
 
     def is_held(self, unit: units.Unit) -> bool:
         """Tells whether its ceph-FSID.target is disabled, as in cephadm's maintenance mode."""
-        return unit.name.partition("@")[0] + ".target" in self.disabled
+        return bool(unit.fsid()) and unit.target() in self.disabled
 
 
 def parse(text: str) -> HostUnits:
@@ -38,5 +38,5 @@ def parse(text: str) -> HostUnits:
 
 def read() -> HostUnits:
     shown = run(["systemctl", "show", "--all", "--property=Id,ActiveState,UnitFileState",
-                 "ceph*@*.service", "ceph-*-*.target"], 60)
+                 "ceph*@*.service", "ceph-*.target"], 60)
     return parse(shown.text("systemctl show"))

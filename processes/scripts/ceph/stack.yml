@@ -19,6 +19,13 @@ packages:
   # Debian only
   - libsqlite3-mod-ceph*
   - radosgw
+preflight:
+  - name: Layout
+    script: check-layout.py
+    ask: first
+  - name: Requirements
+    script: check-requirements.py
+    ask: every
 # Their warnings are about clients or guests, so no approval in advance accepts them.
 data-checks:
   - check-guests.py

@@ -19,9 +19,13 @@ class Unit(NamedTuple):
     def is_stopped(self) -> bool:
         return self.state in ("inactive", "failed")
 
+    def target(self) -> str:
+        return self.name.partition("@")[0] + ".target"
+
     def fsid(self) -> str:
         """Is empty for a unit from packages."""
-        return "" if self.name.startswith(f"ceph-{self.kind}@") else self.name.partition("@")[0][len("ceph-"):]
+        found = re.match(r"ceph-([0-9a-f-]{36})@", self.name)
+        return found.group(1) if found else ""
 
 
 def parse(text: str) -> List[Unit]:

@@ -30,16 +30,16 @@ class Packages(Steps):
         self.judge_refusal("ceph-reboot-host", self.ceph.basalt, self.ceph.gravel)
 
     def test_warned(self) -> None:
-        """The shutdown's plan names a daemon that would not come back, and a pool whose clients it cannot see."""
+        """The shutdown's plan names daemons that would not come back, and a pool whose clients it cannot see."""
         self.begin_whole()
-        self.ceph.slate.run("systemctl disable ceph-mon@slate")
+        self.ceph.slate.run("systemctl disable ceph-mon@slate ceph-osd.target")
         self.ceph.ceph("osd pool application enable vms mail --yes-i-really-mean-it")
 
         warnings = "\n".join(self.start("ceph-shutdown", plan_only=True).findings("needs consent"))
 
-        self.assertIn("mon.slate", warnings)
-        self.assertIn("pool vms", warnings)
-        self.ceph.slate.run("systemctl enable ceph-mon@slate")
+        for name in "mon.slate", "ceph-osd.target", "pool vms":
+            self.assertIn(name, warnings)
+        self.ceph.slate.run("systemctl enable ceph-mon@slate ceph-osd.target")
         self.ceph.ceph("osd pool application disable vms mail --yes-i-really-mean-it")
 
     def judge_kept(self, noout: bool) -> None:

@@ -75,7 +75,15 @@ class Requirements(unittest.TestCase):
     def test_nothing_would_come_back_under_a_disabled_target(self):
         target = f"\n\nId=ceph-{FSID}.target\nActiveState=active\nUnitFileState=disabled\n"
 
-        self.assertEqual(self.unmet(self.CEPHADM + target), ["disabled target"])
+        self.assertEqual(self.unmet(self.CEPHADM + target), [f"ceph-{FSID}.target"])
+
+    def test_a_disabled_target_of_the_packages_matters_unless_ceph_volume_starts_the_osd(self):
+        shown = self.PACKAGES + "\n\nId=ceph-osd.target\nActiveState=active\nUnitFileState=disabled\n"
+        host = script("host_units").parse(shown)
+
+        self.assertEqual(self.unmet(shown), ["ceph-osd.target"])
+        self.assertNotIn("ceph-osd.target", self.unmet(shown.replace("=enabled", "=enabled-runtime")))
+        self.assertFalse(any(map(host.is_held, host.daemons)))
 
     def test_the_daemons_of_a_second_cluster_would_stop_unasked(self):
         self.assertEqual(self.unmet(self.CEPHADM + "\n\n" + self.CEPHADM.replace("a5b6", "0000")), ["several clusters"])

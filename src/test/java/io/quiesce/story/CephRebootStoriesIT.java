@@ -39,6 +39,9 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         assertThat(hosts.lines().stream().filter(line -> !line.startsWith("check-guests")))
                 .map(line -> line.replace("'", ""))
                 .containsExactly(
+                        "check-layout.py reboot ce-1 ce-4",
+                        "check-requirements.py reboot ce-1 ce-4",
+                        "check-requirements.py reboot ce-1 ce-4",
                         "may-stop.py ce-1 ce-4",
                         "prepare-reboot.py ce-1 ce-4",
                         "may-stop.py ce-1 ce-4",
