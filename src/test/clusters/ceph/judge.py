@@ -40,17 +40,17 @@ class CephTest(ClusterTest):
         self.judge_records("rbd")
 
     def judge_records(self, kind: str) -> None:
-        acknowledged = Writer(self.ceph.clay, f"/var/log/{kind}.log").acknowledged()
-        found = self.ceph.clay.attempt(f"timeout --signal=KILL 120 client.py read {kind}")
-        self.assertEqual(found.code, 0, f"the records cannot be read: {found.err}")
-        self.assertFalse(acknowledged - set(map(int, found.out.split())), "acknowledged records are lost")
-        say(f"all {len(acknowledged)} acknowledged records are there")
+        def read_back() -> list[int]:
+            found = self.ceph.clay.attempt(f"timeout --signal=KILL 120 client.py read {kind}")
+            self.assertEqual(found.code, 0, f"the records cannot be read: {found.err}")
+            return [int(number) for number in found.out.split()]
+
+        Writer(self.ceph.clay, f"/var/log/{kind}.log").assert_none_lost(read_back)
 
     def judge_service(self, since: float, before: OsdMap) -> None:
-        pause = self.ceph.ledger.longest_pause(since)
-        say(f"the client's longest pause was {pause:.1f} s")
-        self.assertFalse({osd for each in self.ceph.osd_maps(before) for osd in each.out}, "OSDs were marked out")
-        self.assertLessEqual(pause, MAX_PAUSE_SECONDS, "the client stood still")
+        out = {osd for each in self.ceph.osd_maps(before) for osd in each.out}
+        assert not out, f"the OSDs {sorted(out)} were marked out"
+        self.ceph.ledger.assert_no_pause(since, longer_than=MAX_PAUSE_SECONDS)
 
     def judge_shutdown(self, procedure: Callable[[], object]) -> None:
         ceph, since = self.ceph, time.time()
@@ -105,7 +105,7 @@ class CephTest(ClusterTest):
         with ceph.impatience():
             since = time.time()
             procedure(watch)
-            ended = time.time()
+            ended = self.ended_at()
         ceph.observer.run("systemctl is-active pgs; systemctl stop pgs")
 
         self.assert_power(ceph.servers, since, REBOOTED_ONCE)

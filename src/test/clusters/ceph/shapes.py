@@ -62,6 +62,6 @@ class CephadmShape(Shape):
     def finish(self, host: Host, is_admin: bool) -> None:
         host.run("mkdir /opt/container; mv /usr/bin/{ceph,rados,rbd} /opt/container")
         if is_admin:
-            host.disk.copy(FILES / "cephadm", "/usr/sbin/cephadm")
+            host.disk.copy(FILES / "cephadm.sh", "/usr/sbin/cephadm")
         else:
             host.run("rm -r /etc/ceph")

@@ -1,5 +1,5 @@
 """The tests that run in every layout. Each continues where the one before it ends, and also runs alone."""
-from harness import wait_for
+from harness import power_off, wait_for
 
 from .judge import CephTest
 
@@ -15,8 +15,7 @@ systemctl daemon-reload"""
 
 class Steps(CephTest):
     def power_gravel_off(self) -> None:
-        self.ceph.gravel.press_power_button()
-        self.ceph.gravel.wait_until_off()
+        power_off(self.ceph.gravel)
         wait_for("Ceph to miss gravel", lambda: self.ceph.osd_map().down == self.ceph.osds[self.ceph.gravel], every=3)
 
     def begin_without_gravel(self) -> None:
