@@ -1,0 +1,28 @@
+"""Real QEMU guests that consist of one boot sector, so they start in a second without KVM."""
+from pathlib import Path
+
+from harness import Host
+
+from .framework import DATA, MOUNT
+
+# Like an operating system, a guest writes to its disk when it is asked to shut down.
+PROGRAM = bytes.fromhex(
+    "fb ba0206 b80001 ef"                           # enable interrupts and the ACPI power button
+    "f4 ba0006 ed f6c401 74f6"                      # sleep until the button is pressed
+    "31c0 8ec0 b80103 bb007c b90200 ba8000 cd13"    # write the second sector through the BIOS
+    "ba0406 b80020 ef f4 ebfd")                     # power off
+DISK = (PROGRAM.ljust(510, b"\0") + b"\x55\xaa").ljust(1 << 20, b"\0")
+
+
+def define(host: Host, name: str) -> None:
+    host.disk.write(f"{DATA}/{name}.raw", DISK)
+    definition = (Path(__file__).parent / "files/guest.xml").read_text()
+    host.run("virsh define /dev/stdin", definition.format(name=name, disk=f"{MOUNT}/{name}.raw"))
+
+
+def running(host: Host) -> set[str]:
+    return set(host.run("virsh list --name --state-running").split())
+
+
+def last_write(host: Host, name: str) -> float:
+    return host.disk.path(f"{DATA}/{name}.raw").stat().st_mtime
