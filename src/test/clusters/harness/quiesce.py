@@ -120,14 +120,18 @@ class Quiesce:
         self.host.run(f"systemctl stop quiesce; rm -rf {QUIESCE_HOME}/*")
         self._inventory = ""
 
-    def add_user(self, name: str, *groups: str) -> Api:
-        """Creates a user, and returns its access with a token."""
+    def add_person(self, name: str, *groups: str) -> Api:
+        """Creates a user, and returns its access with a password, which an approval in advance needs."""
         password = secrets.token_urlsafe()
         profile = {"id": name, "firstName": name, "lastName": "", "email": ""}
         self.admin.post("/engine-rest/user/create", {"profile": profile, "credentials": {"password": password}})
         for group in groups:
             self.admin.call("PUT", f"/engine-rest/group/{group}/members/{name}")
-        token = Api(self.host, name, password).post("tokens", {"name": "tests", "until": str(date.today() + timedelta(days=7))})
+        return Api(self.host, name, password)
+
+    def add_user(self, name: str, *groups: str) -> Api:
+        """Creates a user, and returns its access with a token."""
+        token = self.add_person(name, *groups).post("tokens", {"name": "tests", "until": str(date.today() + timedelta(days=7))})
         return Api(self.host, name, token["secret"])
 
     def start(self, runbook: str, cluster: Cluster, plan_only: bool = False, **variables: Any) -> Run:

@@ -1,0 +1,1 @@
+"""Plain Linux hosts, and the Debian package of Quiesce."""

@@ -1,0 +1,194 @@
+"""The runbooks of plain hosts. README.md says what each test shows."""
+import json
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date, timedelta
+
+from harness import Node, Quiesce, Run, expect, power_off, wait_for
+
+from .cluster import HALT, flag, is_in_dpkg
+from .judge import HostsTest
+
+FAILURE = "Task_ResolveFailure"
+
+
+def report_power(quiesce: Quiesce, cluster: str, event: str) -> None:
+    """The script repeats its report in the background."""
+    quiesce.host.run(f"systemd-run -p ExitType=cgroup -E QUIESCE_ADDRESS=http://localhost:8080 -E QUIESCE_CLUSTERS={cluster} "
+                     f"{'--wait' if event == 'back' else ''} sh /usr/share/doc/quiesce/docs/ups/quiesce-power-failure {event}")
+
+
+class Runbooks(HostsTest):
+    quiesce_settings = {"quiesce.drain.stuck-after": "30s", "quiesce.drain.health-delay": "1s"}
+
+    def assert_asks(self, run: Run, about: str) -> None:
+        """The run must ask before any host goes down."""
+        stop = run.follow(until=lambda: any(node.power_since(self.since) for node in self.nodes), may_ask=[FAILURE])
+        self.assert_power(self.nodes, self.since, [])
+        self.assertEqual(stop, "asks")
+        self.assertIn(about, json.dumps(run.questions()))
+
+    def retry(self, run: Run) -> None:
+        for question in run.questions():
+            run.answer(question, "retry")
+        run.finish()
+
+    def test_roll(self) -> None:
+        self.cluster.publish_update()
+
+        self.start("hosts-rolling-reboot", patch=True).finish()
+
+        self.judge_reboots(self.nodes)
+        self.judge_patch(self.nodes)
+
+    def test_only_if_needed(self) -> None:
+        node = self.cluster.node("web-2")
+        node.run("touch /run/reboot-required")
+
+        self.start("hosts-rolling-reboot", onlyIfNeeded=True).finish()
+
+        self.judge_reboots([node])
+
+    def test_failed_patch(self) -> None:
+        node = self.cluster.node("web-2")
+        self.cluster.publish_update()
+
+        with flag(node, "break-dpkg"):
+            run = self.start("hosts-reboot-host", node=node.name, patch=True)
+            self.assert_asks(run, about="dpkg returned an error")
+        self.retry(run)
+
+        self.judge_reboots([node])
+        self.judge_patch([node])
+
+    def test_other_dpkg(self) -> None:
+        node = self.cluster.node("web-3")
+
+        with flag(node, "hold-dpkg"):
+            node.run("apt-get update; systemd-run apt-get install --reinstall --yes -o Dpkg::Options::=--force-confold ledger")
+            wait_for(f"dpkg on {node}", lambda: is_in_dpkg(node))
+            run = self.start("hosts-reboot-host", node=node.name)
+            self.assert_asks(run, about="/var/lib/dpkg/lock")
+        self.retry(run)
+
+        self.judge_reboots([node])
+
+    def test_inhibitor(self) -> None:
+        node = self.cluster.node("web-1")
+        node.run("systemd-run --unit backup systemd-inhibit --what shutdown --who nightly-backup sleep infinity")
+        wait_for("the inhibitor", lambda: "nightly-backup" in node.run("systemd-inhibit --list"))
+
+        run = self.start("hosts-reboot-host", node=node.name)
+        self.assert_asks(run, about="nightly-backup")
+        node.run("systemctl stop backup")
+        self.retry(run)
+
+        self.judge_reboots([node])
+
+    def test_failed_hook(self) -> None:
+        node = self.cluster.node("web-1")
+        node.run("sed -i /gate/d /etc/hosts")
+
+        run = self.start("hosts-reboot-host", node=node.name)
+        self.assert_asks(run, about="socat")
+        node.disk.write("/etc/hosts", self.cluster.etc_hosts())
+        self.retry(run)
+
+        self.judge_reboots([node])
+
+    def test_shutdown_and_restart(self) -> None:
+        self.start("hosts-shutdown").finish()
+        self.judge_off()
+
+        self.start("hosts-restart").finish()
+        self.judge_restart()
+
+    def test_power_failure(self) -> None:
+        with self.on_battery():
+            self.wait_until_off(*self.nodes)
+        self.judge_off()
+
+        self.start("hosts-restart").finish()
+        self.judge_restart()
+
+    def test_power_failure_during_patch(self) -> None:
+        first = self.nodes[0]
+        self.cluster.publish_update()
+        first.run("touch /run/hold-dpkg")
+        self.start("hosts-rolling-reboot", patch=True).follow(until=lambda: is_in_dpkg(first))
+
+        with self.on_battery():
+            self.wait_until_off(*self.nodes[1:])
+            self.assert_power([first], self.since, [])
+            first.run("rm /run/hold-dpkg")
+            self.wait_until_off(first)
+        self.judge_off()
+
+        self.start("hosts-restart").finish()
+        self.judge_restart()
+        self.judge_patch([first])
+
+    def wait_until_off(self, *nodes: Node) -> None:
+        expect(f"the shutdown of {nodes}", lambda: not any(node.is_on() for node in nodes))
+
+    @contextmanager
+    def on_battery(self) -> Iterator[None]:
+        """Approves the shutdown in advance, and reports with the UPS script of the package. Nobody answers a question."""
+        quiesce, name = self.quiesce(), self.cluster.name
+        unique = int(self.since)
+        requester, approver, ups = (quiesce.add_person(f"{group}{unique}", group) for group in ("operator", "approver", "powersupply"))
+        requester.request("POST", f"/in-advance?cluster={name}&ifNotReady=go-on&reason=UPS&until={date.today() + timedelta(days=2)}")
+        button = re.search(r"/in-advance/\d+/approve", approver.request("GET", "/in-advance").text)
+        assert button and approver.request("POST", button[0]).status == 302, "the shutdown cannot be approved in advance"
+        quiesce.host.disk.write("/etc/quiesce-ups", f"machine localhost login {ups.user} password {ups.secret}\n", 0o600)
+        report_power(quiesce, name, "fails")
+        try:
+            yield
+            for run in quiesce.operator.get(f"runs?cluster={name}&state=running")["runs"]:
+                quiesce.adopt(run["id"]).follow()
+        finally:
+            report_power(quiesce, name, "back")
+
+    def test_only_copy_warned(self) -> None:
+        self.spoil()
+        for node in self.nodes[1:]:
+            node.run(HALT)
+
+        run = self.start("hosts-reboot-host", plan_only=True, node="web-1")
+
+        self.assertRegex("\n".join(run.findings("needs consent")), "only running copy of ledger")
+
+    def test_without_root_refused(self) -> None:
+        self.spoil()
+        self.cluster.node("web-2").settings["sudo"] = False
+
+        for runbook in "hosts-rolling-reboot", "hosts-shutdown":
+            run = self.start(runbook)
+            self.assertRegex("\n".join(run.findings("blocks")), "do not run as root")
+            self.assertEqual(run.follow(may_block=True), "blocked")
+
+        self.judge_reboots([])
+
+
+class Careless(HostsTest):
+    def test_roll_careless(self) -> None:
+        """Stops the application properly, but does not tell the load balancer."""
+        for node in self.nodes:
+            node.run(HALT)
+            wait_for("the end of the application", lambda: node.run("systemctl show ledger -P ActiveState") == "inactive\n")
+            node.reboot()
+            node.run("systemctl start ledger")
+
+        with self.must_fail("requests of the client have failed"):
+            self.judge_reboots(self.nodes)
+
+    def test_shutdown_careless(self) -> None:
+        """Leaves the application to systemd."""
+        power_off(*self.nodes)
+        self.cluster.boot()
+        for node in self.nodes:
+            node.run("systemctl start ledger")
+
+        with self.must_fail("acknowledged writes are lost"):
+            self.judge_restart()
