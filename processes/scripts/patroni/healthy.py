@@ -1,21 +1,30 @@
 #!/usr/bin/env python3
-# Checks that these hosts stream or lead, and that their etcd is healthy.
-# uses: members.py
-from typing import List
-
+# Checks that these hosts lead, or stream and have caught up, and that their etcd is healthy.
+# uses: members.py problems.py
+import local
 import members
-from script import ARGUMENTS, OK, WARNING, eventually, finish
+import problems
+from script import ARGUMENTS, OK, WARNING, Unknown, eventually, finish
 
 
-def problems() -> List[str]:
-    cluster = members.look()
-    if cluster is None:
-        return ["Patroni does not answer"]
-    return ([f"{node} does not stream" for node in cluster.lacking(ARGUMENTS)]
-            or [f"etcd on {member.name} is not healthy" for member in members.etcd() if member.node in ARGUMENTS and not member.healthy])
+def waiting_for() -> problems.Problems:
+    if only_etcd:
+        return problems.unhealthy([members.own_etcd()], [local.NODE])
+    try:
+        cluster = members.read()
+    except Unknown as error:
+        return {"Patroni does not answer": str(error)}
+    # until the cascades below these hosts are whole again, the next host would find a replica missing
+    sources = [member.name for member in cluster.members if member.node in ARGUMENTS]
+    below = [member.node for member in cluster.members if member.node and member.runs() and member.tags().get("replicatefrom") in sources]
+    return problems.not_streaming(cluster, ARGUMENTS + below) or problems.behind(cluster, ARGUMENTS) or problems.unhealthy(members.etcd(), ARGUMENTS)
 
 
-left = [] if eventually(lambda: not problems(), 20) else problems()
+only_etcd = local.has_only_etcd()
+if not only_etcd:
+    local.require_configuration()
+left = {} if eventually(lambda: not waiting_for(), 20) else waiting_for()
 if left:
-    finish(WARNING, f"{', and '.join(left)} yet.", *[f"object: {problem}" for problem in left])
-finish(OK, f"PostgreSQL on {', '.join(ARGUMENTS)} is in service.")
+    # a changing sentence counts as progress, so it holds the backlog
+    finish(WARNING, " ".join(f"{name}: {detail.rstrip('.')}." for name, detail in left.items()), *[f"object: {name}" for name in left])
+finish(OK, f"etcd on {local.NODE} is healthy." if only_etcd else f"PostgreSQL on {', '.join(ARGUMENTS)} is in service.")

@@ -1,33 +1,60 @@
 #!/usr/bin/env python3
 # Starts PostgreSQL on the former leader, then on the replicas, and ends the pause of the shutdown.
 # uses: members.py
+from typing import Any
+
 import local
 import members
-from script import FAILED, SKIPPED, done, eventually, finish
+from script import EXPECTED, FAILED, NOT_HERE, SKIPPED, done, eventually, finish
 
 
 def start(name: str) -> str:
     """A paused Patroni starts no PostgreSQL by itself."""
-    if not eventually(members.holds(lambda now: any(member.name == name and member.own for member in now.members)), 120):
-        return f"Patroni does not answer on {name}."
-    member = next(member for member in members.cluster().members if member.name == name)
-    return "" if member.runs() else local.send("POST", member.url + "/restart", {})[1]
+    def has_answered(now: members.Cluster) -> bool:
+        answering = [member for member in now.members if member.own]
+        return name in [member.name for member in answering] or set(EXPECTED) <= {member.node for member in answering} | set(local.ETCD_ONLY)
+
+    eventually(members.holds(has_answered), 120)
+    member = members.read().named(name)
+    if not member or not member.own:
+        return member.error if member else f"Patroni does not run on {name}."
+    return "" if member.runs() else "Patroni says: " + local.send("POST", member.url + "/restart", {})[1]
 
 
-eventually(members.look, 120)
-record = members.cluster().settings.get(members.RECORD) or done("No shutdown has paused this cluster.")
-leader = record["leader"]
-
-# without a running leader, the end of the pause would start a race between the members
-if not members.cluster().leader():
-    answer = start(leader)
+def restore_leader(name: str) -> None:
+    """Without a running leader, the end of the pause would start a race between the members."""
+    answer = start(name)
+    # During a pause only a primary takes the lock by itself. In a standby cluster, this request promotes nothing.
+    if cluster.is_standby() and eventually(members.holds(lambda now: any(member.name == name and member.runs() for member in now.members)), 120):
+        if not members.read().leader():
+            answer = "Patroni says: " + local.send("POST", local.URL + "/failover", {"candidate": name})[1]
     if not eventually(members.holds(members.Cluster.leader), 120):
-        finish(FAILED, f"The former leader {leader} does not lead, so the cluster stays paused. {answer}")
-for name in record["ran"]:
-    if name != leader and name not in SKIPPED:
-        start(name)
+        finish(FAILED, f"The former leader {name} does not lead, so the cluster stays paused. {answer}")
 
-local.change_settings({members.RECORD: None} if record["paused"] else {members.RECORD: None, "pause": None})
-if not eventually(members.holds(lambda now: members.RECORD not in now.settings), 30):
-    finish(FAILED, "Patroni still shows the record of the shutdown.")
-done("Started PostgreSQL. " + ("The operator's pause stays." if record["paused"] else "Patroni is no longer paused."))
+
+def remove_record(**settings: Any) -> None:
+    local.change_settings({members.RECORD: None, **settings})
+    if not eventually(members.holds(lambda now: members.RECORD not in now.settings), 30):
+        finish(FAILED, "Patroni still shows the record of the shutdown.")
+
+
+if local.has_only_etcd():
+    finish(NOT_HERE, "This host has only etcd.")
+eventually(members.look, 120)
+cluster = members.cluster()
+record = cluster.shutdown()
+if not record:
+    if members.RECORD in cluster.settings:
+        remove_record()
+    done("No pause of a shutdown is in effect.")
+
+if record["leader"] and not cluster.leader():
+    restore_leader(record["leader"])
+for name in record["ran"]:
+    if name != record["leader"] and name not in SKIPPED:
+        start(name)
+if record["paused"]:
+    remove_record()
+    done("Started PostgreSQL. The operator's pause stays.")
+remove_record(pause=None)
+done("Started PostgreSQL. Patroni is no longer paused.")

@@ -4,5 +4,4 @@
 import local
 from script import done
 
-local.start_patroni()
-done("Patroni runs.")
+done(local.start())
