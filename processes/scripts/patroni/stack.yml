@@ -8,3 +8,9 @@ packages:
   - postgresql1?-*
   - etcd
   - etcd-server
+preflight:
+  - name: Layout
+    script: layout.py
+    ask: first
+  - name: Requirements
+    script: requirements.py
