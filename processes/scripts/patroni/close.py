@@ -32,7 +32,7 @@ def close_without_etcd() -> NoReturn:
 
 def is_settled(cluster: members.Cluster) -> object:
     """A member that holds the lock and does not lead is about to lead, or to be replaced."""
-    return cluster.leader() or not cluster.lock_holder() or cluster.is_paused() or etcd_is_down()
+    return cluster.leader() or not cluster.lock_holder() or etcd_is_down()
 
 
 if members.look() is None and not local.has_only_etcd() and etcd_is_down():
@@ -40,16 +40,17 @@ if members.look() is None and not local.has_only_etcd() and etcd_is_down():
 if not is_settled(members.cluster()):
     eventually(members.holds(is_settled), 45)
 cluster = members.cluster()
-leader, record = cluster.leader(), cluster.shutdown()
+holder, record = cluster.lock_holder(), cluster.shutdown()
+if holder and holder.name != local.NAME and holder.node not in SKIPPED and (holder.leads() or not etcd_is_down()):
+    finish(NOT_HERE, f"The leader is {holder.name}.")
+# a member that keeps its lock is alive, even if it is too busy to answer
+leader = holder if holder and (holder.leads() or not holder.own) else None
 if leader or not record:
     record = {"leader": leader.name if leader else "",
               "ran": sorted({member.name for member in cluster.members if member.runs()} | set(record["ran"] if record else [])),
               "paused": record["paused"] if record else cluster.is_paused(),
               "pause": cluster.settings["pause"] if cluster.is_paused() else OUR_PAUSE}
-first = cluster.named(record["leader"])
 leads_here = record["leader"] == local.NAME
-if first and first.own and first.node not in SKIPPED and not leads_here:
-    finish(NOT_HERE, f"The leader is {first.name}.")
 
 try:
     # before the pause, so that a pg_ctl that does not work changes nothing
@@ -66,4 +67,4 @@ if not eventually(members.holds(lambda now: all(member.own.get("pause") for memb
 if must_stop:
     # first the leader: it sends its last WAL to the replicas while it stops
     local.stop_postgresql()
-done(f"Paused Patroni, and stopped PostgreSQL on the leader {local.NAME}." if leads_here else "Paused Patroni. There is no leader to stop first.")
+done(f"Paused Patroni, and stopped PostgreSQL on the leader {local.NAME}." if leads_here else "Paused Patroni. No leader had to be stopped first.")
