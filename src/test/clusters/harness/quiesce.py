@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
-from .api import Api, Run
+from .api import Api, Response, Run
 from .bmc import Bmc
 from .cluster import QUIESCE_HOME, Cluster
 from .errors import HarnessError, expect
@@ -137,7 +137,15 @@ class Quiesce:
     def start(self, runbook: str, cluster: Cluster, plan_only: bool = False, **variables: Any) -> Run:
         request = {"runbook": runbook, "cluster": cluster.name, "planOnly": plan_only,
                    "variables": {"reason": "cluster test", **variables}}
-        return self.adopt(self.operator.post("runs", request)["id"])
+
+        def attempt() -> Response | None:
+            # The start forms list a new cluster's nodes a moment after the API lists its runbooks.
+            response = self.operator.request("POST", "runs", request)
+            return None if response.status == 400 and "expected one of ." in response.text else response
+
+        response = expect(f"the nodes of {cluster.name} in the start form", attempt, timeout=180, every=3)
+        assert 200 <= response.status < 300, f"{runbook} does not start: {response}"
+        return self.adopt(json.loads(response.text)["id"])
 
     def adopt(self, run_id: str) -> Run:
         """A run that something else has started, such as a power failure."""
