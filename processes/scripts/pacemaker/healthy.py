@@ -8,13 +8,15 @@ from script import ARGUMENTS, OK, WARNING, eventually, finish
 
 
 def left() -> List[str]:
-    cluster = crm.look()
-    if cluster is None:
-        return ["Pacemaker has not joined the cluster"]
+    cluster = crm.query()
+    if isinstance(cluster, str):
+        return [cluster]
     names = [cluster.name_of(node) for node in ARGUMENTS]
+    primaries = {service + crm.PRIMARY for name in names for service in cluster.services(name)}
     return ([f"{name} is offline" for name in names if not cluster.is_online(name)]
             or [failure for failure in cluster.failures() if failure.split()[-1] in names]
-            or cluster.unsettled())
+            or cluster.unsettled()
+            or [crm.outage(service) for service in sorted(cluster.down() & primaries)])
 
 
 problems = [] if eventually(lambda: not left(), 20) else left()

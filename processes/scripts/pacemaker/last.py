@@ -1,10 +1,15 @@
 #!/usr/bin/env python3
-# Names the nodes that run resources. They go last, so that resources move as seldom as possible.
+# Names the nodes that run a primary, or else those that run resources. They go last, so that these move as seldom as possible.
 # uses: crm.py
 import crm
 from script import EXPECTED, OK, finish
 
 cluster = crm.cluster()
-busy = {node: ", ".join(resource.attrib["id"] for resource in cluster.single(cluster.name_of(node))) for node in EXPECTED}
-busy = {node: names for node, names in busy.items() if names}
-finish(OK, f"Resources run on {', '.join(busy)}." if busy else "Only clones run.", *[f"node: {node}: runs {names}" for node, names in busy.items()])
+names = {node: cluster.find(node) or node for node in EXPECTED}
+primaries = {node: [crm.title(service) for service in sorted(cluster.services(name)) if crm.is_primary(service)] for node, name in names.items()}
+singles = {node: [resource.attrib["id"] for resource in cluster.single(name)] for node, name in names.items()}
+for sentence, held in (("A primary runs", primaries), ("Resources run", singles)):
+    busy = [node for node in held if held[node]]
+    if busy:
+        finish(OK, f"{sentence} on {', '.join(busy)}.", *[f"node: {node}: runs {', '.join(held[node])}" for node in busy])
+finish(OK, "Only clones run.")

@@ -13,5 +13,5 @@ def missing() -> List[str]:
 
 
 if not eventually(lambda: not missing(), 300):
-    finish(FAILED, f"These nodes have not joined within five minutes: {', '.join(missing())}. The resources stay stopped.")
+    finish(FAILED, f"These nodes have not joined within five minutes: {', '.join(missing())}. The resources stay stopped. {crm.why_silent()}")
 done("Unset stop-all-resources." if crm.restore(crm.STOP_ALL, crm.OWN_STOP) else "No shutdown had stopped the resources.")

@@ -7,3 +7,13 @@ packages:
   - corosync
   - corosync-*
   - corosynclib
+preflight:
+  - name: Layout
+    script: layout.py
+    ask: first
+  - name: Requirements
+    script: requirements.py
+    ask: first
+  - name: Cold boot
+    script: cold-boot.py
+    ask: every
