@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Output;
+import io.quiesce.core.facts.CheckCode;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.steps.support.StepFailureReason;
 import java.io.IOException;
@@ -115,6 +118,22 @@ class StackChecksStoriesIT extends SeriesStory<ScriptedCluster> {
         assertThat(shutdown.checkWarnings()).containsExactly("db-1 [dbctl]", "db-2 [dbctl]");
         assertThat(asked).contains("db-1: layout.sh shutdown", "db-2: tools.sh shutdown");
         shutdown.approve().endsAt("End_HostsAreOff");
+    }
+
+    @Test
+    void noResultCountsOnBatteryNotEvenThatOfABrokenCheck() throws IOException {
+        answer("layout", 127, "");
+        answer("tools", 2, "A tool is missing.");
+        StoryRun run = start(deployed("shutdown"));
+
+        run.asks(PLAN);
+
+        assertThat(PlanDocument.parse(run.column("select body from plan where root_id = ?")
+                                .get(0))
+                        .findings())
+                .filteredOn(finding -> CheckCode.includes(finding.code()))
+                .hasSize(3)
+                .noneMatch(Finding::countsOnBattery);
     }
 
     @Test
