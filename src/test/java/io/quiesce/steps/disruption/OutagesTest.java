@@ -161,4 +161,11 @@ class OutagesTest {
 
         assertThat(outages.drainedThrough(CE_4)).containsExactly("ce-4", "ce-c1");
     }
+
+    @Test
+    void eachNodeThatIsPoweredOffIsNamedOnce() {
+        assertThat(outages(act("haltApplications", "all"), off("mon"), off("osd"))
+                        .poweredOff())
+                .containsExactly("ce-1", "ce-2", "ce-3", "ce-4");
+    }
 }

@@ -59,4 +59,18 @@ class DrawnDisruptionTest {
 
         assertThat(DrawnDisruption.waitsAfter(drain, acts)).containsExactly(drained);
     }
+
+    @Test
+    void aWaitLeadsToTheRebootOnlyIfThatAlwaysComesNext() {
+        DrawnAct wait = act("Drained", "sampleCommand");
+        DrawnAct patch = act("Patch", "patchHosts");
+        DrawnAct other = act("Wipe", "actByCommand");
+        DrawnAct sometimes =
+                at(new Placement(List.of("rack a"), List.of(), List.of(), false, false), "Patch", "patchHosts");
+
+        assertThat(DrawnDisruption.leadsToReboot(wait.path(), List.of(other, wait, patch, STOP_AGAIN)))
+                .isTrue();
+        assertThat(List.of(List.of(patch, wait), List.of(wait, other, patch), List.of(wait, sometimes)))
+                .noneMatch(acts -> DrawnDisruption.leadsToReboot(wait.path(), acts));
+    }
 }
