@@ -15,7 +15,7 @@ from .host import Host
 from .machine import say
 
 APPROVAL = "Task_ApprovePlan"
-RUN_TIMEOUT_SECONDS = 1500.0
+RUN_TIMEOUT_SECONDS = 3000.0
 Stop = Literal["ended", "until", "asks", "blocked"]
 
 

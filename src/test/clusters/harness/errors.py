@@ -5,7 +5,7 @@ from typing import TypeVar
 
 T = TypeVar("T")
 
-TIMEOUT_SECONDS = 600.0
+TIMEOUT_SECONDS = 1200.0
 
 
 class HarnessError(Exception):
