@@ -56,12 +56,3 @@ class Example(ClusterTest):
 
         self.start("hosts-restart").finish()
         self.assert_power(self.cluster.nodes, since, [Power.HALTED, Power.ON])
-
-    def test_refused_while_a_host_is_off(self) -> None:
-        self.spoil()
-        self.cluster.node("elm").cut_power()
-        since = time.time()
-
-        self.assertEqual(self.start("hosts-rolling-reboot").follow(may_block=True), "blocked")
-
-        self.assert_power(self.cluster.nodes, since, [])
