@@ -92,7 +92,7 @@ class Ceph(Cluster):
         if self.layout.cephfs:
             self.create_cephfs(ranks=1, mds_names="a")
         self.clay.run("systemctl start ledger")
-        wait_for("HEALTH_OK", lambda: self.ask("health")["status"] == "HEALTH_OK", every=3)
+        wait_for("HEALTH_OK", lambda: str(self.ask("health")["status"]) == "HEALTH_OK", every=3)
 
     def _add_hosts(self) -> None:
         domain = self.shape.domain

@@ -36,7 +36,7 @@ def image(read_only: bool) -> Iterator[Store]:
 def file(read_only: bool) -> Iterator[Store]:
     with cephfs.LibCephFS(conffile="", auth_id="stray") as docs:
         handle = docs.open("/records", "r" if read_only else "w", 0o644)
-        yield Store(lambda offset, size: docs.read(handle, offset, size), lambda data, offset: docs.write(handle, data, offset),
+        yield Store(lambda offset, size: bytes(docs.read(handle, offset, size)), lambda data, offset: docs.write(handle, data, offset),
                     lambda: docs.fsync(handle, 0))
         docs.close(handle)
 
