@@ -1,5 +1,5 @@
 """An administrator does what the manual says, on a Debian that has nothing of Quiesce yet."""
-from harness import APPROVAL, Api, Cluster, ClusterTest, Host, Image, Quiesce, Run, expect
+from harness import APPROVAL, Api, Cluster, ClusterTest, Host, Image, Quiesce, Run, expect, power_off, say
 from harness.quiesce import JAVA, manual_commands
 
 from . import release
@@ -13,6 +13,7 @@ UPGRADE = "sudo apt install ./quiesce.deb"
 
 def succeed(host: Host, script: str) -> str:
     """Runs commands beside the package, answers yes, and returns all output. A failure is the product's fault."""
+    say(script.splitlines()[0])
     result = host.attempt(f"cd /tmp; exec 2>&1\n{script}", "y\n")
     assert result.code == 0, f"{script}: exit {result.code}\n{result.out}{result.err}"
     return result.out
@@ -81,8 +82,7 @@ class Package(ClusterTest):
         succeed(self.host, restore)
         assert_logs_in(quiesce)
 
-        self.host.press_power_button()
-        self.host.wait_until_off()
+        power_off(self.host)
         self.cluster.boot()
         assert_logs_in(quiesce)
 
