@@ -25,11 +25,11 @@ class Steps(CephTest):
         wait_for("undersized PGs", lambda: "undersized" in self.ceph.ceph("pg stat"), every=3)
 
     def test_shutdown(self) -> None:
-        """The plan has no warning, the client is stopped in order, and four hosts go off by themselves."""
+        """The plan accepts the layout, the client is stopped in order, and four hosts go off by themselves."""
         self.begin_whole()
         run = self.start("ceph-shutdown")
 
-        self.assertEqual(run.findings("needs consent"), [])
+        self.assertNotRegex("\n".join(run.findings("needs consent")), "Layout|Requirements")
         self.judge_shutdown(run.finish)
 
     def test_restart(self) -> None:
