@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # Names the features of the cluster with which the runbooks have not been tested.
-# uses: cluster.py copies.py plugin.py
+# uses: cluster.py copies.py plugin.py units.py
 # Arguments: shutdown, or reboot NODE...
 from typing import Iterator, List, Tuple
 
 from cluster import FILESYSTEMS, GATEWAYS, OSDS, STATUS, Cluster, read
 from copies import is_stretched
 from plugin import OK, WARNING, Failure, Result, check
+from units import KINDS
 
 TESTED_RELEASES = ("pacific", "reef")
 ORCHESTRATORS = {"cephadm": "tested only without containers", "rook": "nothing drains its pods"}
@@ -25,7 +26,8 @@ def of_daemons(cluster: Cluster) -> Features:
         yield "unfinished upgrade", f"require_osd_release is {cluster[OSDS]['require_osd_release']}"
     for module in sorted(ORCHESTRATORS.keys() & cluster[STATUS]["mgrmap"]["modules"]):
         yield f"orchestrator {module}", ORCHESTRATORS[module]
-    for kind in sorted(cluster[STATUS]["servicemap"]["services"]):
+    # Ceph's own daemons can appear in the service map after their start.
+    for kind in sorted(cluster[STATUS]["servicemap"]["services"].keys() - KINDS):
         yield f"service {kind}", "" if kind in GATEWAYS else "nothing keeps its last daemon from stopping"
 
 

@@ -31,6 +31,12 @@ class Layout(unittest.TestCase):
 
         self.assertEqual(self.untested(bed), ["orchestrator rook", "service rbd-mirror", "service rgw"])
 
+    def test_cephs_own_daemons_are_no_layout_although_a_reboot_puts_them_into_the_service_map(self):
+        bed = Bed()
+        bed[cluster.STATUS]["servicemap"]["services"] = {kind: {"daemons": {"summary": ""}} for kind in ("mgr", "mon", "osd", "mds")}
+
+        self.assertEqual(self.untested(bed), [])
+
     def test_stretched_pools_and_cache_tiers_are_named(self):
         bed = Bed()
         bed[cluster.OSDS]["pools"][1].update(peering_crush_bucket_count=2, cache_mode="writeback")
