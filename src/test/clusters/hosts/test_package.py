@@ -148,7 +148,8 @@ class Upgrade(HostsTest):
             host.disk.copy(self.fixtures.deb, "/tmp/quiesce.deb")
             succeed(host, UPGRADE)
             assert_logs_in(quiesce)
-        series.finish()
+        # The last host starts on the new version of its runbook, which the approval of the series does not cover.
+        series.follow(answers={APPROVAL: "approve"})
 
         succeed(host, f"dpkg-deb --extract quiesce.deb new; cmp new{JAR} {JAR}")
         assert not old_service & host.processes("java"), "the old release is still running"
