@@ -105,6 +105,8 @@ class Ceph(Cluster):
         self.osds = {self.basalt: {0}, self.granite: {1}, self.slate: {2}, self.gravel: {3, 4}}
         self.servers = list(self.osds)
         self.monitors = self.servers[:3]
+        for node, rack in zip(self.servers, "abca"):
+            node.settings["facts"] = {"rack": rack}
         self.ledger = Writer(self.clay, "/var/log/rbd.log")
         for host in self.hosts:
             host.disk.write("/etc/ceph/ceph.conf", CONFIGURATION.format(

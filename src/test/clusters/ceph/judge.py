@@ -2,6 +2,7 @@
 import json
 import time
 from collections.abc import Callable, Set
+from typing import Any
 
 from harness import REBOOTED_ONCE, ClusterTest, Node, Power, Writer, say, wait_for, witness
 
@@ -72,14 +73,14 @@ class CephTest(ClusterTest):
             time.sleep(MARK_OUT_SECONDS)
         self.judge_service(since, before)
 
-    def judge_refusal(self, runbook: str, *nodes: Node) -> None:
+    def judge_refusal(self, runbook: str, **variables: Any) -> None:
         ceph, since, before = self.ceph, time.time(), self.ceph.osd_map()
         daemons = ceph.running("osd") | ceph.running("mon")
 
         def is_harmed() -> bool:
             return not daemons <= ceph.running("osd") | ceph.running("mon")
 
-        run = self.start(runbook, node=",".join(node.name for node in nodes))
+        run = self.start(runbook, **variables)
         run.follow(is_harmed, answers={"Task_ResolveFailure": "abandon"}, may_block=True)
 
         self.assertFalse(is_harmed(), "a daemon was stopped")

@@ -51,7 +51,7 @@ class Steps(CephTest):
         """While gravel is off, nothing stops on slate."""
         self.begin_without_gravel()
 
-        self.judge_refusal("ceph-stop-host", self.ceph.slate)
+        self.judge_refusal("ceph-stop-host", node=self.ceph.slate.name)
 
     def test_start(self) -> None:
         self.begin_without_gravel()

@@ -24,10 +24,10 @@ class Packages(Steps):
             self.judge_roll(lambda watch: self.playbook(Path(__file__).with_name("roll.yml"), groups).finish(watch))
 
     def test_refused_batch(self) -> None:
-        """Either host could reboot alone, but together they hold two copies of some PGs."""
+        """basalt and gravel share a rack, which therefore holds two copies of some PGs."""
         self.begin_whole()
 
-        self.judge_refusal("ceph-reboot-host", self.ceph.basalt, self.ceph.gravel)
+        self.judge_refusal("ceph-rolling-reboot", batchBy="rack")
 
     def test_warned(self) -> None:
         """The shutdown's plan names daemons that would not come back, and a pool whose clients it cannot see."""
