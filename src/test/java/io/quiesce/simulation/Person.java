@@ -200,7 +200,8 @@ final class Person {
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
 
         if (move.isEmpty()) {
-            if (element.equals("Task_DecideLongDrain")) {
+            if (element.equals("Task_DecideLongDrain")
+                    || failure(run, element).endsWith(" Task_WaitUntilNodeMayLeave vxvm.leave-blocked")) {
                 trial.world.stopWhatWasStartedAgain(run);
             } else if (element.equals("Task_DecideLongVmDrain")) {
                 trial.world.stopDeafGuests(run);

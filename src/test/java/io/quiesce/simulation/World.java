@@ -141,7 +141,7 @@ final class World {
                 .toList();
     }
 
-    /** The person closes what a drain lists, which ends an outage of the run's own again. */
+    /** The person closes what a wait lists, which ends an outage of the run's own again. */
     void stopWhatWasStartedAgain(String run) {
         List.copyOf(startedAgain.keySet()).forEach(outage -> crash(outage.node()));
         ascribeTo(run);
