@@ -37,6 +37,7 @@ class SimulationSampleIT extends Simulation {
             "ceph/reboot/Task_StopOsds-1/power-fails/ce-1",
             "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
             "vcs/seed/14",
+            "site/seed/50",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 
     @Test

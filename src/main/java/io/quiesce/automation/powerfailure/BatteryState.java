@@ -93,9 +93,12 @@ final class BatteryState implements Battery {
     @Override
     public boolean hasLostItsCause(String runId) {
         return runs.of(runId)
-                .filter(link -> link.isOwn() && !(drives(runId) && isCertain(link.cluster())))
+                .filter(link -> !(drives(runId) && isCertain(link.cluster())))
                 .filter(link -> since(link.cluster()).isPresent()
-                        || !approvals.of(link.cluster(), link.reportedAt()).isEmpty())
+                        || (link.isOwn()
+                                && !approvals
+                                        .of(link.cluster(), link.reportedAt())
+                                        .isEmpty()))
                 .isPresent();
     }
 

@@ -21,7 +21,10 @@ public interface Battery {
     /** Whether a power failure is reported for this shutdown or its site, and is neither over nor in doubt. */
     boolean drives(String runId);
 
-    /** Whether a power failure has started this shutdown or that of its site, and may be over. Without an approval in advance, only a doubt counts. */
+    /**
+     * Whether the power failure of this shutdown, or of its site, is in doubt. If it has started the shutdown under an
+     * approval in advance, its end counts too.
+     */
     boolean hasLostItsCause(String runId);
 
     /** Puts the failure that drives this run in doubt if these hosts have all booted since its last report. */

@@ -67,7 +67,7 @@ public final class ParentApproval implements StandingApproval {
                 ? differs(child, "The plan of the series is not approved.")
                 : changes(child, planned, List.of());
         if (battery.hasLostItsCause(runId)) {
-            changes = differs(child, "The power failure that started the shutdown may be over.");
+            changes = differs(child, "The power failure may be over.");
         }
         if (!changes.isEmpty()) {
             transcript.note(runId, "The approval of the series does not cover this plan. " + text(changes));
