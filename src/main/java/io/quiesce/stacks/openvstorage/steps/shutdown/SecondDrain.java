@@ -225,7 +225,7 @@ public final class SecondDrain {
             if (OpenVStorageFailureReason.OUTPUT_UNREADABLE.code().equals(atTimeout.code())) {
                 return Outcome.disturbed(aboutGoing(atTimeout));
             }
-            if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+            if (context.waited().compareTo(Waits.limit(context)) < 0) {
                 waits.show(context, WAIT, List.of(obstacle));
                 return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
             }

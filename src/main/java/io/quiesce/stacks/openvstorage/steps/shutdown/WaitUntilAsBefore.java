@@ -85,7 +85,7 @@ final class WaitUntilAsBefore implements Step {
         boolean asBefore = behind.isEmpty() && lost.isEmpty();
         boolean isWaiting = !asBefore
                 && (unreadable.isEmpty() || context.round() < Waits.RETRIES_IF_UNREADABLE)
-                && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0;
+                && context.waited().compareTo(Waits.limit(context)) < 0;
         List<String> awaited = Stream.concat(behind.stream(), lost.stream())
                 .map(name ->
                         before.plan().disks().getOrDefault(name, name) + ": no transaction log is known to be in sync")
