@@ -45,6 +45,7 @@ class CommandsPageTest {
             "MayStopScript",
             "RebootNeed",
             "SampleCommand",
+            "StackPreflight",
             "Applications",
             "TranscribingRunner",
             "HeldActs",

@@ -158,6 +158,10 @@ class StepDescriptionsTest {
             // it sends an earlier step's change, with that step's inputs
             read.retainAll(Set.of("nodes"));
         }
+        if (Set.of("patchHosts", "rebootHosts").contains(bean)) {
+            // they poll the wait of a failed drain, with that wait's inputs
+            read.removeAll(Set.of("ask", "command", "errorOutput", "left", "unit"));
+        }
         if (read.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
             read.addAll(startSettings());
