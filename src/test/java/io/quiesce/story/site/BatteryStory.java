@@ -60,7 +60,12 @@ abstract class BatteryStory extends SiteStory {
     }
 
     void untilUnlocked(StoryRun run) {
-        unattended(run, "the end of all runs", () -> lockedClusters().isEmpty());
+        unattended(run, "the end of all runs", () -> {
+            // nothing is locked between a run that has yielded and the shutdown that the next poll starts
+            boolean wasUnlocked = lockedClusters().isEmpty();
+            ups.poll();
+            return wasUnlocked && lockedClusters().isEmpty();
+        });
     }
 
     /** Lets the timers work for some minutes with nobody there, whether or not a run waits for a time. */
