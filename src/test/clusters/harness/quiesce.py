@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
-from .api import Api, Response, Run
+from .api import Api, Run
 from .bmc import Bmc
 from .cluster import QUIESCE_HOME, Cluster
 from .errors import HarnessError, expect
@@ -138,12 +138,7 @@ class Quiesce:
         request = {"runbook": runbook, "cluster": cluster.name, "planOnly": plan_only,
                    "variables": {"reason": "cluster test", **variables}}
 
-        def attempt() -> Response | None:
-            # The start forms list a new cluster's nodes a moment after the API lists its runbooks.
-            response = self.operator.request("POST", "runs", request)
-            return None if response.status == 400 and "expected one of ." in response.text else response
-
-        response = expect(f"the nodes of {cluster.name} in the start form", attempt, timeout=180, every=3)
+        response = self.operator.request("POST", "runs", request)
         assert 200 <= response.status < 300, f"{runbook} does not start: {response}"
         return self.adopt(json.loads(response.text)["id"])
 

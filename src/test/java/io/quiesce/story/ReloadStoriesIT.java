@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.yaml.WatchedInventory;
+import io.quiesce.run.reload.InventoryInForce;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
@@ -81,6 +83,20 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
         poll.poll();
         assertThat(inventory.require("hosts").nodeNames()).containsExactly("db-1", "db-3");
         assertThat(page("/")).doesNotContain("The change of hosts waits");
+    }
+
+    @Test
+    void aNewNodeCanBeChosenBeforeTheFormsAreDeployedAgain(
+            @Autowired WatchedInventory file, @Autowired InventoryInForce inForce) {
+        // keeps the timer from deploying
+        synchronized (poll) {
+            write(folder.resolve("inventory.yml"), text(HOSTS, WEB));
+            file.poll();
+            file.poll();
+            inForce.catchUp();
+
+            assertThat(page("/start/hosts-reboot-host?cluster=web")).contains("value=\"web-1\"");
+        }
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class StartForms implements Deployer {
     }
 
     /** Fills in the lists for these runbooks. Leaves an unreadable form for the deployment check to report. */
-    String filled(String form, Collection<String> runbooks) {
+    public String filled(String form, Collection<String> runbooks) {
         List<Cluster> clusters = inventory.clustersAndSites().stream()
                 .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::isOf))
                 .toList();

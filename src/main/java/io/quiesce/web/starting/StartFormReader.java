@@ -1,12 +1,14 @@
 package io.quiesce.web.starting;
 
 import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.StartForms;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.web.visitor.Visitor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.FormService;
@@ -22,13 +24,20 @@ public final class StartFormReader {
     private final FormService forms;
     private final IdentityService identity;
     private final FurtherFields runbooks;
+    private final StartForms lists;
     private final FormReader reader = new FormReader();
 
-    StartFormReader(RepositoryService repository, FormService forms, IdentityService identity, FurtherFields runbooks) {
+    StartFormReader(
+            RepositoryService repository,
+            FormService forms,
+            IdentityService identity,
+            FurtherFields runbooks,
+            StartForms lists) {
         this.repository = repository;
         this.forms = forms;
         this.identity = identity;
         this.runbooks = runbooks;
+        this.lists = lists;
     }
 
     /**
@@ -37,6 +46,8 @@ public final class StartFormReader {
      */
     public Optional<StartForm> read(String runbook, String cluster, Map<String, String> given) {
         return Visitor.bypassingRights(identity, () -> deployedForm(runbook))
+                // the deployed lists follow a change of the inventory only after some seconds
+                .map(json -> lists.filled(json, List.of(runbook)))
                 .flatMap(json -> StartForm.read(reader, json, cluster, given))
                 .map(form -> runbooks.hasPlan(runbook) ? form.withPlanOnly() : form);
     }
