@@ -52,7 +52,7 @@ final class Judge {
      * A run that has ended.
      *
      * @param nodes the nodes that its end speaks of
-     * @param busy the nodes on which a change of the run still works
+     * @param busy the words for each change of the run that still works
      */
     record Ending(String run, String end, List<String> nodes, List<String> busy) {}
 
@@ -339,7 +339,7 @@ final class Judge {
                                 .filter(outage -> ending.run().equals(ours.get(outage)))
                                 .map(Outage::name),
                         Stream.concat(
-                                ending.busy().stream().map(node -> "running"),
+                                ending.busy().stream(),
                                 sentShutdowns(ending.nodes().stream()
                                                 .filter(node -> ending.run().equals(shutDownBy.get(node)))
                                                 .toList())

@@ -205,6 +205,8 @@ final class Person {
                 trial.world.stopWhatWasStartedAgain(run);
             } else if (element.equals("Task_DecideLongVmDrain")) {
                 trial.world.stopDeafGuests(run);
+            } else if (question.toString().contains("If it belongs here too, start it by hand")) {
+                trial.world.startReplicas(trial.nodesOfCluster(run));
             }
             repair();
             if (stopsByState.merge(List.of(run, trial.world.allChanges()), 1, Integer::sum) > MAX_STOPS_IN_VAIN) {
@@ -422,10 +424,17 @@ final class Person {
 
     /** Presses the button of the latest run. If that was tried already, the page of an earlier run may offer another. */
     private boolean pressButton() {
-        List<JsonNode> offered = started.stream()
-                .map(run -> operator.get("/runs/%s/live".formatted(run)).body().at("/cluster/button"))
-                .filter(JsonNode::isObject)
-                .toList();
+        List<JsonNode> offered = buttonsOf(started.stream());
+        if (offered.isEmpty() && trial.played.subject() == Subject.SITE) {
+            // the page of a site links to the runs of its clusters
+            offered =
+                    buttonsOf(stage
+                            .column(
+                                    "select id from run where parent_id = ? order by cluster, started_at",
+                                    started.peek())
+                            .stream());
+        }
+
         if (offered.isEmpty() || pressed.size() == MAX_ADVISED_RUNS) {
             return stuck(offered.isEmpty() ? "no button is offered" : "the advice leads in a circle");
         }
@@ -445,6 +454,13 @@ final class Person {
         return (answer.status() == 302
                         && start(button.path("runbook").asText(), node.isEmpty() ? Map.of() : Map.of("node", node)))
                 || stuck("the offered button starts nothing");
+    }
+
+    private List<JsonNode> buttonsOf(Stream<String> runs) {
+        return runs.map(run ->
+                        operator.get("/runs/%s/live".formatted(run)).body().at("/cluster/button"))
+                .filter(JsonNode::isObject)
+                .toList();
     }
 
     private boolean start(String runbook, Map<String, Object> values) {

@@ -262,11 +262,11 @@ final class Wire implements CommandRunner {
         return world.clusterOf(target.node()).stop(target, idPrefix);
     }
 
-    /** The nodes on which a change of this run still works. */
+    /** For each change of this run that still works, the words that say so. */
     synchronized List<String> busyFor(String run) {
         return jobs.values().stream()
                 .filter(job -> job.sending().step().run().equals(run) && job.works())
-                .map(job -> job.target().node())
+                .map(job -> job.command().id().contains("vm-shutdown") ? "asked to shut down" : "running")
                 .toList();
     }
 }

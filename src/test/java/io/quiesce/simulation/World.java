@@ -217,6 +217,12 @@ final class World {
                 .forEach(model::restore);
     }
 
+    void startReplicas(List<String> nodes) {
+        byOthers(() -> nodes.stream()
+                .filter(node -> model.againstStart(node).isEmpty())
+                .forEach(this::startWorkloads));
+    }
+
     void fault(String node, Fault fault) {
         clusterOf(node).fault(node, fault);
         fixAtRepair(node, fault);

@@ -80,14 +80,19 @@ public final class SecondCopyGuard {
                         && other.change().detail().isEmpty());
     }
 
-    /** If nobody knows whether it was the only copy, a person is told once, and from then on it counts as one. */
+    /** If nobody knows whether it was the only copy, a person is asked. Only a retry makes it count as one. */
     private Progress runsElsewhere(
             StepContext context, Application application, OpenChange halt, List<String> running) {
-        if (halt.detail().equals(ONLY_COPY)) {
+        String asked = "asked at %s of %s".formatted(context.step(), context.runId());
+        if (halt.detail().equals(asked)) {
+            changes.open(context, halt.withDetail(ONLY_COPY));
+        }
+        if (halt.detail().equals(asked) || halt.detail().equals(ONLY_COPY)) {
+
             stopped.closeMoved(context, application, running);
             return new Progress(State.DONE);
         }
-        changes.open(context, halt.withDetail(ONLY_COPY));
+        changes.open(context, halt.withDetail(asked));
         return new Progress(
                 State.FAILED,
                 MAY_RUN_ELSEWHERE,
