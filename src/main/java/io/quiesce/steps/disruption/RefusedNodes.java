@@ -27,8 +27,11 @@ public final class RefusedNodes {
         this.decisions = decisions;
     }
 
+        /** A skip is final. Otherwise a retry at a later step would take the node down without the step that was skipped. */
     void keep(StepContext context, List<String> going) {
-        going.forEach(node -> keep(context, KEY + node, going));
+        going.stream()
+                .filter(node -> !wasSkipped(context.runId(), node))
+                .forEach(node -> keep(context, KEY + node, going));
     }
 
     /** Notes that the reason was a power failure. */
@@ -41,7 +44,7 @@ public final class RefusedNodes {
         values.keepFailedTry(context.runId(), key, Optional.of(new FailedTry(now, going, CommandProgress.from(now))));
     }
 
-    /** Whether the answer to the node's latest refusal was to skip it. */
+    /** Whether the answer to a refusal of the node was to skip it. */
     boolean wasSkipped(String runId, String node) {
         return values.failedTry(runId, KEY + node)
                 .filter(refusal -> isAnswered(runId, refusal, Decision.SKIP))
