@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * @param jobs the units that systemd is busy with, while it starts or stops the system
  * @param lacks what Quiesce would need to reboot the machine
  */
-@Sends(value = "uname -r", source = "POSIX")
+@Sends(value = "uname -r", source = "coreutils 9.1, uname(1)", seen = "9.1")
 @Sends(value = "systemctl is-system-running, list-units, list-jobs", source = "systemd 252, systemctl(1)")
-@Sends(value = "id -u", source = "POSIX")
+@Sends(value = "id -u", source = "POSIX", seen = "9.1")
 @Sends(value = "busctl call … CanReboot, CanPowerOff", source = "systemd 252, org.freedesktop.login1(5)")
 @Sends(value = "runlevel, initctl status rc", source = "Upstart 1.12, runlevel(8), initctl(8)")
 public record Boot(

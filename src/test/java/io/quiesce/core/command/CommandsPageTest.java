@@ -84,6 +84,13 @@ class CommandsPageTest {
     }
 
     @Test
+    void classesThatSendTheSameCommandShareItsRow() {
+        assertThat(PRODUCT.stream().flatMap(CommandsPageTest::of).distinct().map(Sends::value))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void everyClassThatSendsACommandSaysFromWhereItIsKnown() {
         Set<String> silent = PRODUCT.stream()
                 .filter(CommandsPageTest::sends)

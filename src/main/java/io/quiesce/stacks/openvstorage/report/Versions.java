@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /** Reads the versions of a node's operating system, kernel and packages for a bug report. */
 @Sends(value = "dpkg-query -W", source = "dpkg 1.21, dpkg-query(1)", seen = "1.21")
-@Sends(value = "rpm -qa", source = "rpm 4.11, rpm(8)")
+@Sends(value = "rpm -qa", source = "rpm 4.18, rpm(8)", seen = "4.18")
 @Sends(value = "uname -r", source = "coreutils 9.1, uname(1)", seen = "9.1")
 public final class Versions {
 
