@@ -145,7 +145,7 @@ function showEffects({ cluster: { state, leads, button, openChanges: changes }, 
   const openChanges = changeRows(changes, problems);
   show(byId('effects-section'), problems.length + openChanges.length > 0);
   const counts = [
-    openChanges.length > 0 && counted(openChanges.length, 'open change', 'open changes'),
+    openChanges.length > 0 && counted(openChanges.length, 'change', 'changes'),
     problems.length > 0 && counted(problems.length, 'finding', 'findings'),
   ].filter(Boolean);
   setText(byId('effect-count'), `${counts.join(', ')}. ${kept || !run.ended ? '' : 'The cluster lock is released.'}`);

@@ -210,7 +210,7 @@ class WaitingStoriesIT extends SeriesStory<ScriptedHosts> {
 
         time.pass(WAIT);
 
-        assertThat(changesAtApproval(run)).contains("new open change");
+        assertThat(changesAtApproval(run)).contains("new change still in effect");
     }
 
     @ParameterizedTest
@@ -224,7 +224,7 @@ class WaitingStoriesIT extends SeriesStory<ScriptedHosts> {
 
         time.pass(WAIT);
 
-        assertThat(changesAtApproval(run)).contains("new open change");
+        assertThat(changesAtApproval(run)).contains("new change still in effect");
     }
 
     @Test

@@ -165,7 +165,7 @@ final class Preemption {
 
     /** No administrator may be there to look. The open changes still keep a node with a running command on. */
     private void release(String run, Yielding each) {
-        String why = "The power fails. The shutdown takes the open changes of this run as they are.";
+        String why = "The power fails. The shutdown begins with the changes of this run still in effect.";
         transaction.executeWithoutResult(status -> {
             leases.release(run);
             transcript.note(run, each.reportedBy(), "The cluster lock was released. " + why);

@@ -33,7 +33,7 @@ record HostsInService(String cluster, List<String> others, List<OpenChange> open
         return phrases.entrySet().stream()
                 .map(host -> RemainingHosts.warning(
                         host.getKey(),
-                        "%s has an open change from an earlier run, so it does not count as in service."
+                        "%s has a change still in effect from an earlier run, so it does not count as in service."
                                 .formatted(host.getKey()),
                         host.getValue()))
                 .toList();

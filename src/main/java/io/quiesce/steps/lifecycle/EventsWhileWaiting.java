@@ -71,7 +71,8 @@ final class EventsWhileWaiting {
                     .filter(entry -> entry.since().isAfter(lease.takenAt()))
                     .map(OpenChanges.Entry::change)
                     .filter(change -> repair.filter(its -> its.putsBack(change)).isEmpty())
-                    .forEach(change -> events.add(new PlanChange("new open change", cluster, change.text())));
+                    .forEach(
+                            change -> events.add(new PlanChange("new change still in effect", cluster, change.text())));
         }
         return events;
     }

@@ -61,7 +61,7 @@ final class Situations {
             return "Quiesce has no record of anything that it must put back.";
         }
         String named = open.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
-        return "Changed by Quiesce, and not put back yet: %s%s."
+        return "Changed by Quiesce, and still in effect: %s%s."
                 .formatted(named, open.size() > MAX_NAMED ? "; and more" : "");
     }
 
