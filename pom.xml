@@ -1112,7 +1112,7 @@
                     <data>
                       <type>directory</type>
                       <src>${project.basedir}</src>
-                      <includes>README.md,CHANGELOG.md,docs/**,inventory/*,processes/README.md</includes>
+                      <includes>README.md,CHANGELOG.md,docs/**,inventory/*,processes/README.md,src/notices/ADVISORIES.md,src/operaton/README.md,src/lab/README.md,src/test/resources/safety.md,src/main/java/**/ASSUMPTIONS.md</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/quiesce</prefix>

@@ -39,7 +39,7 @@ quiesce:
       stack: ceph
       ssh: { user: ops, sudo: true }
       # Whoever starts a run cannot approve it, and only these groups may start, answer and abort.
-      # See docs/how-to/approval-rules.md and docs/how-to/cluster-rights.md.
+      # See docs/access.md.
       # approval: { second-person: true, start: [storage], answer: [storage, oncall], abort: [storage, oncall] }
       # Values for commands, in applications and in your own runbooks. Write {{name}} outside quotes.
       facts:

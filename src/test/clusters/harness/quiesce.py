@@ -41,7 +41,7 @@ class Quiesce:
 
     def follow_manual(self, words: str) -> str:
         """Runs the block of the installation guide that has these words, as a user with sudo who answers yes."""
-        blocks = [block for block in manual_commands("how-to/install.md", "Debian package") if words in block]
+        blocks = [block for block in manual_commands("install.md", "Debian package") if words in block]
         if len(blocks) != 1:
             raise HarnessError(f"the installation guide has {len(blocks)} blocks with '{words}', but one is expected")
         self.host.disk.write("/tmp/manual.sh", blocks[0])

@@ -8,7 +8,7 @@ from harness import Cluster, Host, Image, Writer, wait_for, witness
 FILES = Path(__file__).parent / "files"
 LOCAL_SETTING = "maxclients 100"
 HALT = "redis-cli shutdown save"
-# as in docs/how-to/hooks.md
+# as in docs/patching.md
 HOOK = "! echo set server web/{{node}} state %s | socat - TCP:gate:9999 2>&1 | grep ."
 
 

@@ -56,7 +56,7 @@ class Package(ClusterTest):
     def test_life_cycle(self) -> None:
         self.prepare(JAVA)
         quiesce = Quiesce(self.host)
-        backup, restore = manual_commands("how-to/database.md", "Backup")
+        backup, restore = manual_commands("server.md", "Backup")
 
         self.assertIn("Quiesce starts when /etc/quiesce/inventory.yml is there.", quiesce.follow_manual("apt install"))
         self.assert_inactive()

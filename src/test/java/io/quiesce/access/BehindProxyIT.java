@@ -42,7 +42,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 
-/** Tests the proxy setup of {@code docs/how-to/install.md}, with a port other than 443 and a path prefix. */
+/** Tests the proxy setup of {@code docs/install.md}, with a port other than 443 and a path prefix. */
 @SpringBootTest(
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -124,7 +124,7 @@ class BehindProxyIT {
     }
 
     private String configuration(int tls) throws IOException {
-        Matcher example = EXAMPLE.matcher(Files.readString(Path.of("docs/how-to/install.md")));
+        Matcher example = EXAMPLE.matcher(Files.readString(Path.of("docs/install.md")));
         assertThat(example.find()).isTrue();
         String server = example.group(1)
                 .replace("listen 443 ssl", "listen 127.0.0.1:" + tls + " ssl")

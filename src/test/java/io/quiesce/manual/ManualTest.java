@@ -2,6 +2,7 @@ package io.quiesce.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.app.cli.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,18 @@ class ManualTest {
     /** Other projects' pages are cited as "docs/x.md of owner/name". */
     private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/-]+\\.md(?! of )");
 
+    private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\n(.*?)^```");
+
     @Test
     void noLinkOrAnchorIsBroken() throws IOException {
-        assertThat(pages()).hasSizeGreaterThan(30).allSatisfy(page -> assertThat(page.brokenLinks())
-                .as("broken links in %s", page.file())
-                .isEmpty());
+        List<Page> pages = pages();
+        List<String> broken = new ArrayList<>();
+        for (Page page : pages) {
+            page.brokenLinks().forEach(link -> broken.add(page.file() + ": " + link));
+        }
+
+        assertThat(pages).hasSizeGreaterThan(30);
+        assertThat(broken).isEmpty();
     }
 
     @Test
@@ -38,7 +46,8 @@ class ManualTest {
     @Test
     void everyPageThatTheProductNamesExists() throws IOException {
         List<String> named = new ArrayList<>();
-        List<Path> files = files("src/main/java", "src/deb", "forms");
+        List<Path> files =
+                files("src/main/java", "src/main/resources/templates", "src/deb", "src/operaton", "forms", "inventory");
         // the page that it names is a link in the package
         files.remove(Path.of("src/deb/application.yml"));
         for (Path file : files) {
@@ -67,9 +76,42 @@ class ManualTest {
         assertThat(Page.read(page).brokenLinks()).containsExactly("gone.md", "gone.png", "#bottom", "b.md#comment");
     }
 
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path index = Path.of("docs/README.md");
+
+        assertThat(files("docs"))
+                .filteredOn(file -> file.toString().endsWith(".md") && !file.equals(index))
+                .isNotEmpty()
+                .isSubsetOf(Page.read(index).linkedFiles());
+    }
+
+    @Test
+    void eachStackHasAValidInventory(@TempDir Path folder) throws IOException {
+        for (Path file : files("docs/stacks")) {
+            Stream<String> examples =
+                    YAML.matcher(Files.readString(file)).results().map(block -> block.group(1));
+
+            assertThat(examples).as("inventories in %s", file).isNotEmpty().allSatisfy(example -> {
+                Path inventory = Files.writeString(folder.resolve("inventory.yml"), example);
+                Session check = Session.of("check", "--inventory=" + inventory);
+                assertThat(check.exitCode()).as(check.out()).isZero();
+            });
+        }
+    }
+
+    @Test
+    void aSectionHasItsSubsectionsAndItsCode() {
+        Page page = new Page(Path.of("a.md"), "## A\n```sh\n# comment\n```\n### B\nb\n## C\nc\n");
+
+        assertThat(page.section("## A")).isEqualTo("```sh\n# comment\n```\n### B\nb\n");
+        assertThat(page.section("### B")).isEqualTo("b\n");
+        assertThat(page.section("## C")).isEqualTo("c\n");
+    }
+
     private static List<Page> pages() throws IOException {
         List<Page> pages = new ArrayList<>();
-        for (Path file : files("README.md", "CHANGELOG.md", "docs", "processes/README.md")) {
+        for (Path file : files("README.md", "CHANGELOG.md", "docs", "processes", "src")) {
             if (file.toString().endsWith(".md")) {
                 pages.add(Page.read(file));
             }

@@ -8,18 +8,33 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A Markdown page, with its links and anchors as GitHub renders them. */
-record Page(Path file, String text) {
+public record Page(Path file, String text) {
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
-    static Page read(Path file) throws IOException {
+    public static Page read(Path file) throws IOException {
         return new Page(file, Files.readString(file));
+    }
+
+    /** The text below a heading such as {@code ## Backup}, with its subsections. */
+    public String section(String heading) {
+        // a comment in a code block looks like a heading
+        String outline = CODE_BLOCK.matcher(text).replaceAll(block -> " "
+                .repeat(block.group().length()));
+        Matcher section = Pattern.compile(
+                        "(?ms)^%s\n(.*?)(?=^#{1,%d} |\\z)".formatted(Pattern.quote(heading), heading.indexOf(' ')))
+                .matcher(outline);
+        if (!section.find()) {
+            throw new AssertionError("%s has no heading '%s'".formatted(file, heading));
+        }
+        return text.substring(section.start(1), section.end(1));
     }
 
     /** The files of the repository that this page links to or shows. */

@@ -220,7 +220,7 @@ public final class Sketch {
         return copy;
     }
 
-    /** Lets a failure of a task end the run, as {@code docs/how-to/write-runbooks.md} teaches. */
+    /** Lets a failure of a task end the run, as {@code docs/edit-runbooks.md} teaches. */
     public Element caught(Element task) {
         Element event = add(task, "boundaryEvent", "Boundary_New");
         event.setAttribute("attachedToRef", id(task));

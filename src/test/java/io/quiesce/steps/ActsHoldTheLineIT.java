@@ -38,7 +38,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @InEngine
 class ActsHoldTheLineIT {
 
-    /** Steps that also occur in runbooks without a plan. {@code docs/development/safety.md} lists them. */
+    /** Steps that also occur in runbooks without a plan. {@code src/test/resources/safety.md} lists them. */
     private static final Set<String> WITHOUT_PLAN = Set.of(
             "cleanUpRun",
             "cleanUpDeletedRun",

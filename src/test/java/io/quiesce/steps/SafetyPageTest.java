@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/development/safety.md} against the steps and against the tests that it names. */
+/** Checks {@code src/test/resources/safety.md} against the steps and against the tests that it names. */
 class SafetyPageTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (.*?) ?\\| .+ \\| `(\\w+)\\.(\\w+)` \\|$");
 
     private static List<MatchResult> rows() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("docs/development/safety.md")))
+        return ROW.matcher(Files.readString(Path.of("src/test/resources/safety.md")))
                 .results()
                 .toList();
     }

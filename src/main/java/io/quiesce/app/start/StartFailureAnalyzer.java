@@ -40,7 +40,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                     "Correct the settings and start again; see docs/reference/settings.md. Nothing was sent."),
             new Advice(
                     WrongSsoSetting.class,
-                    "Correct the setting and start again; see docs/how-to/single-sign-on.md. Nothing was started."),
+                    "Correct the setting and start again; see docs/single-sign-on.md. Nothing was started."),
             new Advice(
                     SharedSessions.class,
                     "Let the pooler hand out whole sessions (PgBouncer: pool_mode = session), or name the address of"

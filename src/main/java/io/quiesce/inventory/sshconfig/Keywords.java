@@ -58,7 +58,7 @@ final class Keywords {
     private static final Set<String> REFUSED =
             words("bindaddress bindinterface casignaturealgorithms refuseconnection requiredrsasize");
 
-    private static final String SUPPORTED = "a keyword that Quiesce supports: see docs/reference/ssh-config.md";
+    private static final String SUPPORTED = "a keyword that Quiesce supports: see docs/reference/inventory.md";
 
     private Keywords() {}
 

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.files;
 
 import java.util.Locale;
 
-/** The limits of diagrams, forms and scripts. {@code docs/reference/limits.md} states each of them. */
+/** The limits of diagrams, forms and scripts. {@code docs/guarantees.md} states each of them. */
 public enum Limit {
     FILES(500, "files", true),
     BYTES(20 * 1024 * 1024, "bytes", true),

@@ -2,7 +2,7 @@
  * The rules that every deployment has to keep.
  *
  * <p>A rule is a pure function. It compares the files of a deployment with the catalogue of steps and with the
- * inventory, and returns each {@code Violation} with a remedy. {@code docs/reference/rules.md} has a paragraph for each
+ * inventory, and returns each {@code Violation} with a remedy. {@code docs/reference/rules.md} has a row for each
  * {@code Rule}. The package knows {@code inventory}, command lines, the catalogue in {@code execution}, and the engine's parsers of
  * diagrams, expressions and times.
  *

@@ -68,7 +68,7 @@
  * <li>An exit code proves nothing about the cluster. After each request the run looks at the cluster again.
  * <li>No command uses force. {@code docs/stacks/veritas.md} lists the commands that are never sent.
  * <li>Most layouts come from public documents, and some from other programs that read them.
- *     {@code docs/development/veritas-assumptions.md} lists what no document confirms, and which class assumes it.
+ *     {@code stacks/vxvm/ASSUMPTIONS.md} lists what no document confirms, and which class assumes it.
  * <li>A decision is a pure function of answers, such as {@code LeavePlan}, {@code LeaveFindings} and
  *     {@code LeaveProof}. Its tests need neither a host nor the engine.
  * <li>The parsers are tested in groups: {@code ClusterTablesTest}, {@code VolumeListsTest}, {@code HostUsesTest} and

@@ -60,7 +60,7 @@ import org.springframework.stereotype.Component;
                     name = "lastByCheck",
                     label = "Check that names the last nodes",
                     group = "Where",
-                    text = "The label of an earlier check. The nodes of its node: lines go last.",
+                    text = "The label of an earlier check. If it prints node: db-1, then db-1 goes last.",
                     kind = InputKind.TEXT,
                     ofCall = true)
         },

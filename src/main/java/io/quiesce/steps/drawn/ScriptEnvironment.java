@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The variables that a script gets. {@code docs/how-to/scripts.md} lists them. Pure. */
+/** The variables that a script gets. {@code docs/scripts.md} lists them. Pure. */
 final class ScriptEnvironment {
 
     static final String NODE = "QUIESCE_NODE";

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
                 @Described.Sets(
                         name = "rebootIsDue",
                         text = "false if the run has onlyIfNeeded and no patch, and none of its nodes needs a reboot "
-                                + "or has an open change"),
+                                + "or has a change still in effect"),
         raisesStepFailed = false)
 @Component
 final class AskIfRebootIsDue implements Step {

@@ -163,7 +163,7 @@ class GaugesIT {
         assertThat(names(Files.readString(Path.of("docs/alerts.yml"))))
                 .isNotEmpty()
                 .isSubsetOf(names(scraped));
-        assertThat(names(Files.readString(Path.of("docs/how-to/monitoring.md"))))
+        assertThat(names(Files.readString(Path.of("docs/reference/events-and-metrics.md"))))
                 .isEqualTo(described(scraped));
     }
 

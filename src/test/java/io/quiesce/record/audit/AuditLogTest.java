@@ -245,7 +245,7 @@ class AuditLogTest {
 
     @Test
     void theManualListsEveryKind() throws IOException {
-        String page = Files.readString(Path.of("docs/reference/audit-events.md"));
+        String page = Files.readString(Path.of("docs/reference/events-and-metrics.md"));
 
         assertThat(AuditKind.values()).allSatisfy(kind -> assertThat(page).contains("`" + kind.value() + "`"));
     }

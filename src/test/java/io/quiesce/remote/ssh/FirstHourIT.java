@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.app.cli.Session;
+import io.quiesce.manual.Page;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Part.SSH)
 class FirstHourIT {
 
-    private static final Path TUTORIAL = Path.of("docs/tutorials/first-cluster.md");
+    private static final Path TUTORIAL = Path.of("docs/install.md");
     private static final List<OpenSshServer> SERVERS = new ArrayList<>();
 
     @TempDir
@@ -255,7 +256,7 @@ class FirstHourIT {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(TUTORIAL))
+                .matcher(Page.read(TUTORIAL).section("## Get your first plan"))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

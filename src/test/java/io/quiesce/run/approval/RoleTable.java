@@ -1,7 +1,7 @@
 package io.quiesce.run.approval;
 
+import io.quiesce.manual.Page;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ final class RoleTable {
     static final String NO_LOGIN = "no login";
     static final String NO_ROLE = "no role";
 
-    private static final Path PAGE = Path.of("docs/reference/roles.md");
+    private static final Path PAGE = Path.of("docs/reference/api.md");
     private static final Pattern ROUTE = Pattern.compile("`(GET|POST|PUT|DELETE) (/[^`]*)`");
 
     enum Access {
@@ -49,7 +49,9 @@ final class RoleTable {
     private RoleTable() {}
 
     static List<Route> routes() throws IOException {
-        List<List<String>> rows = Files.readAllLines(PAGE).stream()
+        List<List<String>> rows = Page.read(PAGE)
+                .section("## Routes and roles")
+                .lines()
                 .filter(line -> line.startsWith("| "))
                 .map(line -> Stream.of(line.substring(1).split("\\|"))
                         .map(String::strip)

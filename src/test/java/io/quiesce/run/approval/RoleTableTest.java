@@ -34,7 +34,7 @@ class RoleTableTest {
         List<String> listed = RoleTable.ourPatterns();
         assertThat(mapped)
                 .filteredOn(route -> !listed.contains(route))
-                .as("missing in docs/reference/roles.md")
+                .as("missing in docs/reference/api.md")
                 .isEmpty();
         assertThat(listed).doesNotHaveDuplicates().isSubsetOf(mapped);
     }

@@ -115,7 +115,7 @@ class DeploymentLimitsTest {
 
     @Test
     void theManualStatesEachLimit() throws IOException {
-        assertThat(Files.readString(Path.of("docs/reference/limits.md")))
+        assertThat(Files.readString(Path.of("docs/guarantees.md")))
                 .contains(Stream.of(Limit.values()).map(Limit::text).toList())
                 .contains(WORK, "100,000 tasks, events and gateways", "256 levels of sub-processes and calls");
     }

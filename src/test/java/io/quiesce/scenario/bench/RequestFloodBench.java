@@ -2,6 +2,7 @@ package io.quiesce.scenario.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.manual.Page;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.engines.Forked;
 import java.io.ByteArrayInputStream;
@@ -12,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +112,7 @@ class RequestFloodBench {
                 "POST /camunda/api/admin/auth/user/default/login/tasklist",
                 "GET /camunda/app/tasklist/default/"));
         Pattern.compile("`((?:GET|POST|DELETE) /[^`]*)`")
-                .matcher(Files.readString(Path.of("docs/reference/roles.md")))
+                .matcher(Page.read(Path.of("docs/reference/api.md")).section("## Routes and roles"))
                 .results()
                 .map(route -> route.group(1).replaceAll("\\{\\w+}", "1"))
                 .distinct()

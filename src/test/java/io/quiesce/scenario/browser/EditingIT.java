@@ -25,7 +25,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows {@code docs/tutorials/first-runbook.md}. Edits, field values and expected answers come from there. */
+/** Follows {@code docs/edit-runbooks.md}. Edits, field values and expected answers come from there. */
 @Tag(Part.BROWSER)
 class EditingIT extends DrawnScenarioIT {
 
@@ -96,7 +96,7 @@ class EditingIT extends DrawnScenarioIT {
 
         static Story read() {
             try {
-                return new Story(Files.readString(Path.of("docs/tutorials/first-runbook.md")));
+                return new Story(Files.readString(Path.of("docs/edit-runbooks.md")));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }

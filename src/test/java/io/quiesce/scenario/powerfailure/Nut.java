@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Debian's Network UPS Tools with two simulated supplies, set up from {@code docs/how-to/power-failure.md}.
+ * Debian's Network UPS Tools with two simulated supplies, set up from {@code docs/power-failure.md}.
  * Only paths, addresses, names and the two-minute timer are replaced.
  *
  * <p>{@code upsmon} cannot shut this machine down. It never runs as root, its {@code PATH} holds only harmless programs,
@@ -147,7 +147,7 @@ final class Nut implements AutoCloseable {
     /** Returns the manual's code block that begins with this text, adapted to the test's folder and ports. */
     String block(String start) throws IOException {
         List<String> blocks = Pattern.compile("(?s)```\\w*\n(.*?)```")
-                .matcher(Files.readString(Path.of("docs/how-to/power-failure.md")))
+                .matcher(Files.readString(Path.of("docs/power-failure.md")))
                 .results()
                 .map(found -> found.group(1))
                 .filter(text -> text.startsWith(start))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/how-to/power-failure.md} with the real Network UPS Tools. */
+/** Follows {@code docs/power-failure.md} with the real Network UPS Tools. */
 @Tag(Part.PROGRAMS)
 class NutIT extends PowerScenarioIT {
 

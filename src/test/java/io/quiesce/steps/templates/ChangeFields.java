@@ -10,7 +10,7 @@ final class ChangeFields {
     static final StepInput CLEARS = field(
             "clears",
             "Clears",
-            "The open changes that are over when this succeeds, separated by commas, such as: alerts are muted.",
+            "The changes that are no longer in effect when this succeeds, separated by commas, such as: alerts are muted.",
             "",
             "");
 
@@ -43,7 +43,7 @@ final class ChangeFields {
             field(
                     "onlyWhereOpen",
                     "Only where open",
-                    "With Clears and true, only the nodes with that open change get the command.",
+                    "With Clears and true, only the nodes where that change is still in effect get the command.",
                     "true|false",
                     "is not true or false"),
             field(

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The pieces that both reference pages are made of. */
+/** The pieces that the reference page is made of. */
 final class Markdown {
 
     private Markdown() {}
@@ -45,7 +45,7 @@ final class Markdown {
         return String.join("; ", before);
     }
 
-    static String anyOf(Set<String> beans) {
+    private static String anyOf(Set<String> beans) {
         return beans.stream().map(Markdown::name).sorted().collect(Collectors.joining(" or "));
     }
 

@@ -41,8 +41,6 @@ final class StepFiles {
     private Map<Path, String> generated() {
         Map<Path, String> files = new TreeMap<>();
         files.put(root.resolve(StepsPage.FILE), StepsPage.text());
-        files.put(root.resolve(StepsPage.PHASES_FILE), StepsPage.phasesText());
-        files.put(root.resolve(StackStepsPage.FILE), StackStepsPage.text());
         for (Category category : Category.values()) {
             List<JsonNode> templates = offered.values().stream()
                     .filter(template -> template.at("/category/id").asText().equals(category.id()))

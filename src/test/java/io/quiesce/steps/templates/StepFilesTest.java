@@ -90,16 +90,16 @@ class StepFilesTest {
 
     @Test
     void theReferenceIsShortAndNamesTypesInWords() {
-        assertThat(Stream.of(StepsPage.text().split("\\s+")).count()).isBetween(1000L, 2500L);
-        assertThat(StepsPage.text() + StepsPage.phasesText() + StackStepsPage.text())
-                .doesNotContain("[A-Z", "[0-9", "(?");
+        assertThat(Stream.of(StepsPage.text().split("\\s+")).count()).isBetween(1000L, 3600L);
+        assertThat(StepsPage.text()).doesNotContain("[A-Z", "[0-9", "(?");
     }
 
     @Test
-    void eachStepIsOnExactlyOnePage() {
-        assertThat(Templates.STEPS.names()).isNotEmpty().allSatisfy(bean -> assertThat(
-                        StepsPage.text() + StepsPage.phasesText() + StackStepsPage.text())
-                .containsOnlyOnce("| `" + bean + "` |"));
+    void eachSharedStepIsListedOnce() {
+        assertThat(Templates.of(Category.SHARED, StepTemplate.class))
+                .isNotEmpty()
+                .allSatisfy(template -> assertThat(StepsPage.text())
+                        .containsOnlyOnce("| `" + template.step().bean() + "` |"));
     }
 
     private StepFiles publish(JsonNode... templates) throws IOException {

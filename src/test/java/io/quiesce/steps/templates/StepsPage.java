@@ -7,6 +7,7 @@ import static io.quiesce.steps.templates.Markdown.tableHead;
 
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.InputHelp;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,16 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Generates the two reference pages: one of the shared steps, and one of the shared phases and questions. */
+/** Generates the reference page of the shared steps, phases and questions. */
 final class StepsPage {
 
     static final String FILE = "docs/reference/steps.md";
-    static final String PHASES_FILE = "docs/reference/phases.md";
 
     private static final String INTRODUCTION =
             """
             Any runbook can use these. In Camunda Modeler, select an element and choose *Template > Select*, category *Shared*.
-            The templates are in `.camunda/element-templates`. See also the shared [phases and questions](phases.md), and the [stack and internal steps](../development/stack-steps.md).
+            The templates are in `.camunda/element-templates`. The Modeler also describes the templates of each stack, which this page omits.
 
             | type | how to write it |
             |---|---|
@@ -44,7 +44,6 @@ final class StepsPage {
 
     private static final String PHASES =
             """
-            Any runbook can use these, from the category *Shared* in Camunda Modeler. [Shared steps](steps.md) explains the types of the fields.
 
             ## Phases
 
@@ -61,6 +60,10 @@ final class StepsPage {
             variable that gateways read.
             """;
 
+    private static final String DEPRECATED_COMMAND =
+            "**This step is deprecated,** but diagrams that have it keep working."
+                    + " In new diagrams, use the phase [Run command, ask if it fails](#run-command-ask-if-it-fails), which has the same fields.";
+
     private final Map<String, String> sectionByRow = new HashMap<>();
 
     private StepsPage() {}
@@ -69,12 +72,8 @@ final class StepsPage {
         return new StepsPage().page();
     }
 
-    static String phasesText() {
-        return new StepsPage().phasesPage();
-    }
-
     private String page() {
-        StringBuilder page = new StringBuilder(Markdown.head("Shared steps"));
+        StringBuilder page = new StringBuilder(Markdown.head("Steps and phases"));
         page.append(INTRODUCTION);
         List<StepDescription> steps = Templates.of(Category.SHARED, StepTemplate.class).stream()
                 .map(StepTemplate::step)
@@ -82,11 +81,6 @@ final class StepsPage {
         page.append(tableHead("step", "bean", "changes hosts", "can fail", "needs"));
         steps.forEach(step -> page.append(overview(step)));
         steps.forEach(step -> page.append(section(step)));
-        return page.toString();
-    }
-
-    private String phasesPage() {
-        StringBuilder page = new StringBuilder(Markdown.head("Shared phases and questions"));
         page.append(PHASES);
         Templates.of(Category.SHARED, PhaseTemplate.class).forEach(phase -> page.append(section(phase)));
         page.append(QUESTIONS).append(tableHead("question", "what it is for", "answers", "variable"));
@@ -106,6 +100,9 @@ final class StepsPage {
     }
 
     private String section(StepDescription step) {
+        if (step.bean().equals(SharedSteps.RUN_COMMAND)) {
+            return section(step.name(), DEPRECATED_COMMAND, List.of(), Map.of());
+        }
         Map<String, String> sets = new LinkedHashMap<>(step.sets());
         sets.keySet()
                 .removeIf(name -> name.equals("failure") || step.input(name).isPresent());

@@ -24,7 +24,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @DirtiesContext
 class EtcdTutorialIT extends SeriesStory<EtcdCluster> {
 
-    private static final Manual TUTORIAL = new Manual("tutorials/your-own-stack.md");
+    private static final Manual TUTORIAL = new Manual("scripts.md", "## Build a stack for etcd");
 
     @TempDir
     private static Path work;

@@ -30,7 +30,7 @@ class HaproxyIT extends SeriesStory<WebServers> {
 
     @DynamicPropertySource
     static void writeTheInventory(DynamicPropertyRegistry properties) throws IOException {
-        String inventory = new Manual("how-to/hooks.md")
+        String inventory = new Manual("patching.md", "### Load balancers")
                 .inventory()
                 .replace("lb.example.org:9999", "127.0.0.1:" + WebServers.RUNTIME_API);
         properties.add("spring.datasource.url", () -> "jdbc:h2:mem:haproxy;DB_CLOSE_DELAY=-1");

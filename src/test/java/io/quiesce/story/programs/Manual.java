@@ -1,19 +1,19 @@
 package io.quiesce.story.programs;
 
+import io.quiesce.manual.Page;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The examples on a page of the manual. */
-record Manual(String page) {
+/** The examples in a section of the manual. */
+record Manual(String page, String heading) {
 
     private static final Pattern FILE = Pattern.compile("(?ms)`(scripts/[\\w/.-]+)`[^\n]*\n\n```\\w+\n(.*?)^```");
 
     private String text() throws IOException {
-        return Files.readString(Path.of("docs", page));
+        return Page.read(Path.of("docs", page)).section(heading);
     }
 
     /** Returns the first block of YAML, with the addresses of loopback. */

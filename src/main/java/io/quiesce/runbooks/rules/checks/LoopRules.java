@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoopRules {
 
     private static final String REMEDY = "Draw a runbook for one node, and run it from a second runbook with the"
-            + " template 'Run a runbook on each node'. See docs/how-to/rolling-reboot.md.";
+            + " template 'Run a runbook on each node'. See docs/edit-runbooks.md.";
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*node\\s*}}");
 

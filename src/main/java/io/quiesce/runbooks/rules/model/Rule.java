@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.model;
 
 import java.util.Locale;
 
-/** The rules for deployments. Each has a paragraph in {@code docs/reference/rules.md} under its id. */
+/** The rules for deployments. Each has a row in {@code docs/reference/rules.md} under its id. */
 public enum Rule {
     LIMIT_EXCEEDED,
     UNREADABLE_FILE,

@@ -3,6 +3,7 @@ package io.quiesce.app.cli.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
+import io.quiesce.manual.Page;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,8 +98,9 @@ class CiExampleIT {
     }
 
     private Job job() throws IOException, InterruptedException {
-        String block =
-                Files.readString(Path.of("docs/how-to/deploy-runbooks.md")).split("```(yaml)?")[1];
+        String block = Page.read(Path.of("docs/edit-runbooks.md"))
+                .section("### Check in your CI")
+                .split("```(yaml)?")[1];
         Map<String, Map<String, List<String>>> jobs = new Yaml().load(block);
         ProcessBuilder shell = new ProcessBuilder(
                         "sh", "-ec", String.join("\n", jobs.get("quiesce").get("script")))

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests each output layout that guides and administrators show, down to spaces, order and wrapped lines. The texts are
- * made up. {@code docs/development/veritas-assumptions.md} lists the undocumented output.
+ * made up. {@code stacks/vxvm/ASSUMPTIONS.md} lists the undocumented output.
  */
 class LayoutsOfTheVendorTest {
 
