@@ -13,6 +13,8 @@ from . import sandbox
 from .case import ClusterTest, HarnessTest
 from .errors import HarnessError
 from .machine import say
+from .time_spent import KINDS, time_spent
+
 
 PASSED, PRODUCT_WRONG, HARNESS_WRONG = 0, 1, 2
 RACERS = ("test_roll", "test_roll_ansible")
@@ -73,6 +75,8 @@ def race(tests: Sequence[ClusterTest]) -> int:
         times = [(ours.timings[-1], theirs.timings[-1]) for ours, theirs in rounds]
         report = "".join(f"Quiesce {ours:.1f} s, Ansible {theirs:.1f} s, ratio {ours / theirs:.2f}\n" for ours, theirs in times)
         report += f"median ratio: {statistics.median(ours / theirs for ours, theirs in times):.2f}\n"
+        spent = [time_spent(ours.logs) for ours, _ in rounds]
+        report += "".join(f"Quiesce's mean time for {kind}: {statistics.mean(each[kind] for each in spent):.1f} s\n" for kind in KINDS)
         (case.fixtures.logs / "race.txt").write_text(report)
         print(report, end="")
     return verdict

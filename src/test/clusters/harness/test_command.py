@@ -51,11 +51,15 @@ class Verdicts(CommandTest):
         result = self.invoke("--race")
 
         self.assertEqual(result.code, 0)
-        self.assertEqual(result.out.splitlines()[-4:], [
+        self.assertEqual(result.out.splitlines()[-8:], [
             "Quiesce 90.0 s, Ansible 100.0 s, ratio 0.90",
             "Quiesce 300.0 s, Ansible 100.0 s, ratio 3.00",
             "Quiesce 40.0 s, Ansible 50.0 s, ratio 0.80",
             "median ratio: 0.90",
+            "Quiesce's mean time for reboots: 9.0 s",
+            "Quiesce's mean time for changes and waits: 5.0 s",
+            "Quiesce's mean time for checks: 2.0 s",
+            "Quiesce's mean time for engine and pauses: 4.0 s",
         ])
 
 
