@@ -24,7 +24,7 @@ final class SearchPlan {
             Map.entry("hosts+3+batches/patch-if-needed", "(peer-)?dies|command-fails"),
             Map.entry("ceph+batches+hooks/series", "peer-dies|abort"),
             Map.entry("ovs+4+hooks+one-volume/reboot", "peer-(dies|arakoon-down)"),
-            Map.entry("ovs+one-volume/shutdown", "frozen-flush"),
+            Map.entry("ovs+one-volume/shutdown", "frozen-flush|extra-boots"),
             Map.entry("vxvm+3+hooks/reboot", "peer-dies|abort"),
             Map.entry("scripts+4+hooks+slow-drain/reboot", "(peer-)?dies|abort|power-fails|command-fails")));
 
