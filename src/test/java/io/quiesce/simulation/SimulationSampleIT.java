@@ -36,7 +36,7 @@ class SimulationSampleIT extends Simulation {
             "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",
             "ceph/reboot/Task_StopOsds-1/power-fails/ce-1",
             "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
-                        "ceph/stop/Task_ActByCommand-1/peer-dies/ce-2/skip/insist",
+            "ceph/stop/Task_ActByCommand-1/peer-dies/ce-2/skip/insist",
             "vcs/seed/14",
             "site/seed/50",
             "site/seed/66",

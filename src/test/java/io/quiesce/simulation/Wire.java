@@ -55,7 +55,7 @@ final class Wire implements CommandRunner {
 
         /** A request to go down alters no data, so a second one or a reboot cannot harm it. */
         boolean works() {
-                        return command.kind() != Command.Kind.LAST_ACT
+            return command.kind() != Command.Kind.LAST_ACT
                     && !command.id().endsWith(".reboot")
                     // the test of a vPool writes only to its own files
                     && !command.id().contains(".vpool-probe-");

@@ -27,7 +27,7 @@ public final class RefusedNodes {
         this.decisions = decisions;
     }
 
-        /** A skip is final. Otherwise a retry at a later step would take the node down without the step that was skipped. */
+    /** A skip is final. Otherwise a retry at a later step would take the node down without the step that was skipped. */
     void keep(StepContext context, List<String> going) {
         going.stream()
                 .filter(node -> !wasSkipped(context.runId(), node))
