@@ -37,7 +37,7 @@ def _divide(whole: Span, spans: Sequence[Span]) -> dict[str, float]:
 
 def _spans(commands: Iterable[Any]) -> Iterator[Span]:
     """The pause before a successful poll is Quiesce's, because the cluster may have been ready all that time."""
-    rebooted, previous = None, None
+    rebooted, last_line, last_end = 0.0, "", 0.0
     for command in sorted((each for each in commands if each["ended"]), key=lambda each: _seconds(each["sent"])):
         sent, ended = _seconds(command["sent"]), _seconds(command["ended"])
         if command["change"] and command["step"] == "Task_RebootHosts":
@@ -45,11 +45,11 @@ def _spans(commands: Iterable[Any]) -> Iterator[Span]:
         if rebooted and _finds_host_booting(command):
             yield Span(rebooted, ended, REBOOTS)
         elif command["step"] == "Task_SampleCommand":
-            in_vain = command["exit"] != 0 and previous and previous["line"] == command["line"]
-            yield Span(_seconds(previous["ended"]) if previous and in_vain else sent, ended, CHANGES)
+            in_vain = command["exit"] != 0 and command["line"] == last_line
+            yield Span(last_end if in_vain else sent, ended, CHANGES)
         else:
             yield Span(sent, ended, CHANGES if command["change"] else CHECKS)
-        previous = command
+        last_line, last_end = command["line"], ended
 
 
 def _finds_host_booting(command: Any) -> bool:
