@@ -3,7 +3,10 @@ package io.quiesce.runbooks.folder;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Edits the text of a diagram as the Modeler writes it, so that the result keeps its layout. Pure. */
+/**
+ * Edits the text of the stack templates in the jar, never a user's file. The model API would leave the bytes of the
+ * result to the JDK's XML writer, and shipped runbooks are recognised by their digests. Pure.
+ */
 final class DiagramEdits {
 
     private static final Pattern WAYPOINT = Pattern.compile("<di:waypoint [^>]*>");
@@ -34,7 +37,7 @@ final class DiagramEdits {
     }
 
     /** Returns the lines of the element that has this attribute. */
-    static String element(String diagram, String attribute, String value) {
+    private static String element(String diagram, String attribute, String value) {
         String pattern = "(?s)\\n *<(\\S+) (?:[^>]* )?%s=\"%s\"(?:[^>]*/>|.*?</\\1>)".formatted(attribute, value);
         return lastOf(Pattern.compile(pattern), diagram).group();
     }

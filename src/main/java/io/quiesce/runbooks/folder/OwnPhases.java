@@ -1,65 +1,141 @@
 package io.quiesce.runbooks.folder;
 
-import java.util.Collection;
+import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
+
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.rules.drawn.DiagramDifference;
+import io.quiesce.runbooks.rules.model.Diagram;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.Association;
+import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
+import org.camunda.bpm.model.bpmn.instance.di.Waypoint;
+import org.camunda.bpm.model.xml.ModelInstance;
+import org.camunda.bpm.model.xml.impl.util.IoUtil;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A diagram may show the calls of a phase itself, each with the property {@code partOf}. If a user has changed that
- * phase, the diagram calls it in their place. Pure.
+ * A diagram may show the calls of a phase itself, each with the property {@code partOf}. If a user has changed what
+ * that phase does, the diagram calls it in their place. Pure.
  */
 final class OwnPhases {
 
-    private static final Pattern PART_OF = Pattern.compile("name=\"partOf\" value=\"([\\w-]+)\"");
-    private static final Pattern CALL = Pattern.compile("<bpmn:callActivity id=\"(\\w+)\"");
+    private static final String PART_OF = "partOf";
 
     private OwnPhases() {}
 
     /** @param diagrams the XML of each diagram, by file name */
     static Map<String, String> calledIn(Map<String, String> diagrams) {
         Map<String, String> edited = new TreeMap<>(diagrams);
-        edited.replaceAll((file, xml) -> PART_OF.matcher(xml)
-                .results()
-                .map(part -> part.group(1))
-                .distinct()
-                .filter(phase -> isOwn(phase, diagrams.values()))
+        edited.replaceAll((file, xml) -> phasesShownIn(xml)
+                .filter(phase -> isOwn(phase, diagrams))
                 .reduce(xml, OwnPhases::calling));
         return edited;
     }
 
-    private static boolean isOwn(String phase, Collection<String> diagrams) {
-        String shipped = RunbookFiles.diagramsInJar().texts().getOrDefault(phase + ".bpmn", "");
-        Pattern process = Pattern.compile("[<:]process\\s[^>]*\\bid=[\"']%s[\"']".formatted(phase));
-        return diagrams.stream()
-                .anyMatch(xml ->
-                        process.matcher(xml).find() && !xml.replace("\r", "").equals(shipped));
+    private static Stream<String> phasesShownIn(String xml) {
+        Optional<Process> process = xml.contains(PART_OF) ? DiagramText.process(xml) : Optional.empty();
+        return process.stream()
+                .flatMap(found -> all(found.getModelInstance(), CallActivity.class))
+                .flatMap(call -> ExtensionProperty.filled(call, PART_OF).stream())
+                .distinct();
     }
 
-    /** The call with the most mappings stays. Parts that an editor has rewired are left alone. */
+    /** An unreadable phase counts too, so that its callers are refused instead of running without the user's steps. */
+    private static boolean isOwn(String phase, Map<String, String> diagrams) {
+        String shippedFile = phase + ".bpmn";
+        String shipped = RunbookFiles.diagramsInJar().texts().getOrDefault(shippedFile, "");
+        return diagrams.entrySet().stream()
+                .filter(file ->
+                        file.getValue().contains(phase) && !file.getValue().equals(shipped))
+                .anyMatch(file -> DiagramText.process(file.getValue())
+                        .map(process -> phase.equals(process.getId())
+                                && !DiagramDifference.doTheSame(phase, shipped, file.getValue()))
+                        .orElse(file.getKey().equals(shippedFile)));
+    }
+
+    /** The call with the most mappings stays. If an editor has branched off at another part, all run as drawn. */
     private static String calling(String xml, String phase) {
-        try {
-            List<String> parts = PART_OF.matcher(xml)
-                    .results()
-                    .filter(part -> part.group(1).equals(phase))
-                    .map(part -> DiagramEdits.lastOf(CALL, xml.substring(0, part.start()))
-                            .group(1))
-                    .toList();
-            String kept = Collections.max(parts, Comparator.comparing(id -> DiagramEdits.element(xml, "id", id)
-                    .split("<camunda:in ", -1)
-                    .length));
-            String shorter = parts.stream().filter(id -> !id.equals(kept)).reduce(xml, DiagramEdits::without);
-            String call = DiagramEdits.element(shorter, "id", kept);
-            return shorter.replace(
-                    call,
-                    call.replaceAll(" camunda:modelerTemplate\\w*=\"[^\"]*\"", "")
-                            .replaceFirst(" name=\"[^\"]*\"", " name=\"Run %s\"".formatted(phase))
-                            .replaceFirst(" calledElement=\"[^\"]*\"", " calledElement=\"%s\"".formatted(phase)));
-        } catch (IllegalStateException rewired) {
+        ModelInstance model = DiagramText.read(xml).clone();
+        List<CallActivity> parts = all(model, CallActivity.class)
+                .filter(call -> ExtensionProperty.filled(call, PART_OF).equals(Optional.of(phase)))
+                .toList();
+        CallActivity kept = Collections.max(
+                parts,
+                Comparator.comparing(
+                        call -> Diagram.extensions(call, CamundaIn.class).count()));
+        List<CallActivity> others =
+                parts.stream().filter(call -> !call.equals(kept)).toList();
+        if (others.stream().anyMatch(OwnPhases::branches)) {
             return xml;
         }
+        others.forEach(OwnPhases::bypass);
+        kept.setName("Run " + phase);
+        kept.setCalledElement(phase);
+        Stream.of("modelerTemplate", "modelerTemplateVersion", "modelerTemplateIcon")
+                .forEach(attribute -> kept.removeAttributeNs(CAMUNDA_NS, attribute));
+        return IoUtil.convertXmlDocumentToString(model.getDocument());
+    }
+
+    private static boolean branches(CallActivity call) {
+        return flowsFrom(call).size() != 1
+                || all(call.getModelInstance(), BoundaryEvent.class)
+                        .anyMatch(event -> call.equals(event.getAttachedTo()));
+    }
+
+    /** Removes a call, and lengthens the flows that led to it. */
+    private static void bypass(CallActivity call) {
+        ModelInstance model = call.getModelInstance();
+        SequenceFlow out = flowsFrom(call).get(0);
+        all(model, SequenceFlow.class).filter(in -> call.equals(in.getTarget())).forEach(in -> {
+            in.setTarget(out.getTarget());
+            out.getTarget().getIncoming().add(in);
+            lengthen(in.getDiagramElement(), out.getDiagramElement());
+        });
+        remove(out);
+        remove(call);
+    }
+
+    private static List<SequenceFlow> flowsFrom(CallActivity call) {
+        return all(call.getModelInstance(), SequenceFlow.class)
+                .filter(flow -> call.equals(flow.getSource()))
+                .toList();
+    }
+
+    private static void lengthen(@Nullable BpmnEdge line, @Nullable BpmnEdge continuation) {
+        if (line != null && continuation != null) {
+            for (Waypoint point : continuation.getWaypoints()) {
+                Waypoint copy = line.getModelInstance().newInstance(Waypoint.class);
+                copy.setX(point.getX());
+                copy.setY(point.getY());
+                line.getWaypoints().add(copy);
+            }
+        }
+    }
+
+    /** Removes an element with its shape, and with the lines that tie annotations to it. */
+    private static void remove(BaseElement element) {
+        all(element.getModelInstance(), Association.class)
+                .filter(line -> element.equals(line.getSource()) || element.equals(line.getTarget()))
+                .forEach(OwnPhases::remove);
+        Stream.<ModelElementInstance>concat(Stream.ofNullable(element.getDiagramElement()), Stream.of(element))
+                .forEach(each -> each.getParentElement().removeChildElement(each));
+    }
+
+    private static <T extends ModelElementInstance> Stream<T> all(ModelInstance model, Class<T> type) {
+        return model.getModelElementsByType(type).stream();
     }
 }

@@ -1,8 +1,12 @@
 package io.quiesce.runbooks.rules.drawn;
 
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
+import io.quiesce.runbooks.rules.model.ReadFiles;
+import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +38,20 @@ public record DiagramDifference(
 
     /** The diagrams of earlier releases lack these properties, and the engine infers them. */
     private static final Set<String> DECLARATIONS = Set.of(Question.PROPERTY, "closedBy");
+
+    /** Whether both texts hold this process, readable and without a difference. */
+    public static boolean doTheSame(String process, String shipped, String edited) {
+        return read(process, shipped)
+                .flatMap(original -> read(process, edited)
+                        .filter(copy -> between(original, copy).isEmpty()))
+                .isPresent();
+    }
+
+    private static Optional<Diagram> read(String process, String xml) {
+        Submission file = new Submission(Map.of(process + ".bpmn", FileText.of(xml)), Optional.empty());
+        return Optional.ofNullable(
+                new ReadFiles(file, WorkBudget.unlimited()).diagrams().get(process));
+    }
 
     /** Returns empty if the two do the same. */
     static Optional<DiagramDifference> between(Diagram shipped, Diagram edited) {
