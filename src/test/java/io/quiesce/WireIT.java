@@ -27,7 +27,7 @@ class WireIT {
     void asksThePowerControlOfTheInventory() {
         assertThat(new Power(wire).on(NODE))
                 .isInstanceOfSatisfying(
-                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no power control"));
+                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no BMC"));
     }
 
     @Test

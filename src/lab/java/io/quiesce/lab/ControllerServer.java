@@ -47,7 +47,7 @@ final class ControllerServer {
         this.machine = node;
         this.journal = new ControllerJournal(node.directory().resolve("controller.jsonl"));
         this.lab = lab;
-        this.port = new LabPort("the controller of " + node.fullName(), lab.ports(), knownPort, this::open);
+        this.port = new LabPort("the BMC of " + node.fullName(), lab.ports(), knownPort, this::open);
     }
 
     ControllerJournal journal() {
@@ -105,7 +105,7 @@ final class ControllerServer {
             journal.answered(arrived, Controller.requestSummary(request), answer.status());
             send(exchange, answer);
         } catch (IOException gone) {
-            log.debug("{}: nobody waits for the answer of the controller", machine.name(), gone);
+            log.debug("{}: nobody waits for the answer of the BMC", machine.name(), gone);
         }
     }
 
@@ -113,7 +113,7 @@ final class ControllerServer {
         try {
             return controller.answer(request);
         } catch (RuntimeException e) {
-            log.warn("{}: the controller failed at {}", machine.name(), Controller.requestSummary(request), e);
+            log.warn("{}: the BMC failed at {}", machine.name(), Controller.requestSummary(request), e);
             return ControllerRefusal.INTERNAL.answer();
         }
     }

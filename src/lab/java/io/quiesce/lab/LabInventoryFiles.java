@@ -41,7 +41,7 @@ final class LabInventoryFiles {
     }
 
     private static String inventory(Path directory, List<LabCluster> clusters, ControllerAccess access) {
-        StringBuilder yaml = new StringBuilder("# The pretended clusters of the lab; written anew at each start.\n");
+        StringBuilder yaml = new StringBuilder("# The simulated clusters of the lab; written anew at each start.\n");
         yaml.append("quiesce:\n  ssh: { user: root, identity: %s, known-hosts: %s, connect-timeout: 5s }\n"
                 .formatted(quoted(directory.resolve("identity")), quoted(directory.resolve("known_hosts"))));
         appendSite(yaml, clusters);

@@ -76,7 +76,7 @@ final class Reconciler {
             runtime.deleteProcessInstanceIfExists(
                     phaseId, "The run that it belonged to was deleted.", true, false, true, false);
         } catch (OptimisticLockingException moves) {
-            log.debug("the phase {} moves on just now; the next look deletes it", phaseId);
+            log.debug("the phase {} is just moving on; the next poll deletes it", phaseId);
         }
     }
 

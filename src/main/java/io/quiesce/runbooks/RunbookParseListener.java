@@ -116,7 +116,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         if (execution.getSuperExecution() == null) {
             String phase = ((ExecutionEntity) execution).getProcessDefinition().getKey();
             throw RequestRefused.wrong(
-                    "%s is a phase of a runbook and holds no lease of its own, so it cannot be started by itself. Start the runbook."
+                    "%s is a phase of a runbook and does not lock a cluster, so it cannot be started by itself. Start the runbook."
                             .formatted(phase));
         }
     }

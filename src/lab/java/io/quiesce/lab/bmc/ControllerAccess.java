@@ -48,7 +48,7 @@ public final class ControllerAccess {
             password = Files.readString(passwordFile).strip().getBytes(StandardCharsets.UTF_8);
             tls = tls(SelfSigned.readKey(key), SelfSigned.readCertificate(certificate));
         } catch (IOException | GeneralSecurityException e) {
-            throw new LabFailure("cannot use the certificate and the login of the management controllers", e);
+            throw new LabFailure("cannot use the certificate and the login of the BMCs", e);
         }
     }
 

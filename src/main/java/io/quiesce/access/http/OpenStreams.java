@@ -51,7 +51,7 @@ final class OpenStreams {
         try {
             endOutdated();
         } catch (RuntimeException e) {
-            log.debug("the database does not tell who has which rights, the next look may", e);
+            log.debug("the rights could not be read from the database; the next poll tries again", e);
         }
     }
 

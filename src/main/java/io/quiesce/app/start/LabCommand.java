@@ -50,7 +50,7 @@ final class LabCommand implements Callable<Integer> {
         ApplicationContext context = start();
         Lab lab = context.getBean(Lab.class);
         String page = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/lab";
-        console.line("This is a lab: its clusters are pretended. Its page: ", page);
+        console.line("This is a lab: its clusters are simulated. Its page: ", page);
         for (Path file : List.of(lab.inventory(), lab.knownHosts())) {
             console.line("\n# ", file, "\n", Files.readString(file).stripTrailing());
         }

@@ -34,7 +34,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                             + " or declare this one a lab's: --quiesce.lab-database=true. Nothing in it was changed."),
             new Advice(
                     LabFailure.class,
-                    "Mend this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
+                    "Fix this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
             new Advice(
                     NoticeFaults.class,
                     "Correct the settings and start again; see docs/reference/settings.md. Nothing was sent."),

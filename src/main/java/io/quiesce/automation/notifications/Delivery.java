@@ -100,7 +100,7 @@ final class Delivery implements DisposableBean {
         } catch (RuntimeException e) {
             // work.Chores already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
-                log.warn("looking after notices failed and is tried again: {}", e.toString());
+                log.warn("delivering notifications failed and is tried again: {}", e.toString());
             }
         }
     }
@@ -135,7 +135,7 @@ final class Delivery implements DisposableBean {
         ready = false;
         threads.shutdownNow();
         if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
-            log.debug("a notice is still being sent; the next start sends it again");
+            log.debug("a notification is still being sent; the next start sends it again");
         }
     }
 }

@@ -67,7 +67,7 @@ final class DeliveryTries {
                 }
             }
         } catch (RuntimeException e) {
-            log.warn("what became of a notice could not be kept: {}", e.toString());
+            log.warn("the result of a notification could not be saved: {}", e.toString());
         }
         return Duration.ZERO;
     }

@@ -171,6 +171,6 @@ final class NoticeRows {
     }
 
     private Notice read(String body) {
-        return Json.read("a notice", body, Notice.class);
+        return Json.read("a notification", body, Notice.class);
     }
 }

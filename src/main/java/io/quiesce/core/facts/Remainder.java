@@ -30,7 +30,7 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
         looks = List.copyOf(looks);
         things = List.copyOf(things);
         if (looks.isEmpty()) {
-            throw new IllegalArgumentException("nothing is known of %s without a look".formatted(unit));
+            throw new IllegalArgumentException("nothing is known of %s without a sample".formatted(unit));
         }
     }
 

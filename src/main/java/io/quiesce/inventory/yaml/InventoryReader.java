@@ -305,7 +305,7 @@ final class InventoryReader {
         String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
         String other = pathsByController.putIfAbsent(key, fields.owner().path());
         if (other != null) {
-            fields.wrong("power", controller, "a controller of its own (also at " + other + ")");
+            fields.wrong("power", controller, "a BMC of its own (also at " + other + ")");
         }
     }
 

@@ -172,6 +172,6 @@ final class IpmiController implements PowerDriver {
     /** Names the controller in messages for the operator. */
     @Override
     public String toString() {
-        return "the controller at " + control.address();
+        return "the BMC at " + control.address();
     }
 }

@@ -95,7 +95,7 @@ public final class Power {
     }
 
     private static String unexpectedAnswer(Exited exited, PowerWord... expected) {
-        return "the power control said '%s', expected %s"
+        return "the BMC said '%s', expected %s"
                 .formatted(ControllerExcerpt.of(exited.out().text()), PowerWord.listed(expected));
     }
 

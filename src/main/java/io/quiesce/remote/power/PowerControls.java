@@ -78,7 +78,7 @@ public final class PowerControls {
             return unlessOvertaken(new MagicPacket(packet));
         }
         String why =
-                node.name() + " has no power control that can be asked: a person has to look and to press its button";
+                node.name() + " has no BMC that can be asked: a person has to check it and press its button";
         return (request, id, limit) -> PowerRequestFailed.refused(why).result();
     }
 

@@ -48,7 +48,7 @@ public final class PoweredRunner implements CommandRunner {
         }
         PowerDriver driver = controls.control(node.get());
         if (Thread.currentThread().isInterrupted()) {
-            String why = "told to stop before the power control of " + target + " was asked";
+            String why = "told to stop before the BMC of " + target + " was asked";
             return new NotStarted(Reason.CANCELLED, why);
         }
         return driver.ask(request, command.id(), command.deadline());
@@ -58,7 +58,7 @@ public final class PoweredRunner implements CommandRunner {
         List<String> lines =
                 Arrays.stream(PowerRequest.values()).map(PowerRequest::line).toList();
         return new IllegalArgumentException(
-                "a power control was asked for '%s', expected one of %s".formatted(command.line(), lines));
+                "a BMC was asked for '%s', expected one of %s".formatted(command.line(), lines));
     }
 
     /** Concerns only shell commands, because a power control stores no results. */

@@ -157,6 +157,6 @@ final class RedfishWire {
     /** Names the controller in messages for the operator. */
     @Override
     public String toString() {
-        return "the controller at " + controller;
+        return "the BMC at " + controller;
     }
 }

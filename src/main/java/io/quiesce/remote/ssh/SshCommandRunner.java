@@ -103,7 +103,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     public CommandResult run(Target target, Command command) {
         if (command.kind() == Command.Kind.POWER) {
             throw new IllegalArgumentException(
-                    "'%s' is for the power control of %s, not for its shell".formatted(command.line(), target));
+                    "'%s' is for the BMC of %s, not for its shell".formatted(command.line(), target));
         }
         Optional<Node> node = nodes.apply(target);
         if (node.isEmpty()) {
@@ -333,7 +333,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         try {
             forgotten.due(System.nanoTime()).forEach(this::beginRemoval);
         } catch (RejectedExecutionException closed) {
-            log.debug("the next engine removes the directories of forgotten acts");
+            log.debug("the next engine removes the directories of finished commands");
         }
     }
 
@@ -369,7 +369,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         try {
             removed.accept(ids);
         } catch (RuntimeException e) {
-            log.debug("that {} acts are removed is not written down", ids.size(), e);
+            log.debug("the removal of {} job directories could not be recorded", ids.size(), e);
         }
     }
 }

@@ -106,7 +106,7 @@ record FailureWords(String headline, String advice) {
             case "step.connection-lost" ->
                 new FailureWords(
                         "the connection to " + who + " broke during " + step,
-                        "The command may have taken effect. Choose Retry when SSH works again: Quiesce looks first.");
+                        "The command may have taken effect. Choose Retry when SSH works again: Quiesce checks the node first.");
             case "step.timed-out" ->
                 new FailureWords(
                         step + " has not finished in time" + where,

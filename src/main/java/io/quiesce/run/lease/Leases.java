@@ -124,7 +124,7 @@ public final class Leases {
             release(held.runId());
             transcript.note(
                     forRun,
-                    "The lease on %s was taken over from the run %s of %s, which no longer exists."
+                    "The lock on %s was taken over from the run %s of %s, which no longer exists."
                             .formatted(held.cluster(), held.runId(), held.person()));
         });
     }
@@ -198,7 +198,7 @@ public final class Leases {
     public Lease ofRun(String runId) {
         return ofAnyRun(runId)
                 .orElseThrow(() -> new IllegalStateException(
-                        "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
+                        "the run %s holds no cluster lock, so it may not change any cluster".formatted(runId)));
     }
 
     /** Like {@link #ofRun}, but returns empty where that throws. */
@@ -311,7 +311,7 @@ public final class Leases {
                 row.getString("runbook"),
                 row.getString("person"),
                 row.getString("reason"),
-                Json.readMap("the settings of a lease", row.getString("settings")),
+                Json.readMap("the settings of a cluster lock", row.getString("settings")),
                 row.getObject("taken_at", OffsetDateTime.class).toInstant());
     }
 }

@@ -162,7 +162,7 @@ final class WatchedFolder {
                 nowRefused.add(FolderRefusal.ofRunbook(id, files.folder(), refusal.why()));
             } else if (outcome instanceof DeploymentOutcome.RetryLater later) {
                 complete = false;
-                log.debug("the runbook {} is tried again at the next look", id, later.why());
+                log.debug("the runbook {} is tried again at the next poll", id, later.why());
             }
         }
         settled = nowSettled;

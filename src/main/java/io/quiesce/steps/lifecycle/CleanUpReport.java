@@ -38,9 +38,9 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
     private void addUnasked(ProcessStop stop) {
         String why = "was not asked, because the inventory does not have it any more";
         if (stop.hasOpenAct()) {
-            addLeft(stop, why + "; an act of this run may go on there");
+            addLeft(stop, why + "; a command of this run may still be running there");
         } else {
-            done.add(stop.node() + ": " + why + "; no act of this run was going on there");
+            done.add(stop.node() + ": " + why + "; no command of this run was running there");
         }
     }
 

@@ -44,7 +44,7 @@ final class ApprovePlanRule implements DecisionRule {
         }
         return blocking(plan.get()).isEmpty()
                 ? Optional.empty()
-                : Optional.of("Something blocks this plan. Reject it, mend that, and start again.");
+                : Optional.of("Something blocks this plan. Reject it, fix the cause, and start again.");
     }
 
     private static List<Finding> blocking(StoredPlan kept) {
@@ -70,7 +70,7 @@ final class ApprovePlanRule implements DecisionRule {
         List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
         if (!blocking.isEmpty()) {
             throw RequestRefused.wrong(
-                            "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
+                            "The plan cannot be approved while something blocks it: %s Fix that, reject this plan and start again."
                                     .formatted(Finding.sentences(blocking, NAMED)))
                     .withBrief("The plan cannot be approved while something blocks it.");
         }

@@ -107,7 +107,7 @@ final class RenewOldPlan implements Step {
         }
         PlanSurvey survey = surveys.surveyOf(plan).orElse(null);
         if (survey == null) {
-            context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
+            context.note("The plan is old. It was made by an earlier release, and its pre-flight checks are not repeated.");
             return Outcome.done();
         }
         if (!(survey instanceof ComposedSurvey begun && begun.isUnderWay(context))) {
@@ -196,7 +196,7 @@ final class RenewOldPlan implements Step {
                 ? "The plan still holds."
                 : "%s %s, so a person decides again."
                         .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
-        return "The plan that %s approved was %s, so the cluster was surveyed again. %s"
+        return "The plan that %s approved was %s, so the pre-flight checks were repeated. %s"
                 .formatted(agreed.by(), age, result);
     }
 

@@ -112,7 +112,7 @@ public final class PowerWait {
         return lockedOut.isEmpty()
                 ? failure.withNotDown(failure.objects())
                 : failure.adding(
-                        "Quiesce cannot log in to the power control of %s. Correct the login there or in the inventory, then retry."
+                        "Quiesce cannot log in to the BMC of %s. Correct the login there or in the inventory, then retry."
                                 .formatted(Naming.all(lockedOut)));
     }
 

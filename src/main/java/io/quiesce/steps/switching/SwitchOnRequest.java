@@ -78,19 +78,19 @@ public final class SwitchOnRequest {
         }
         Node node = cluster.node(target.node()).orElseThrow();
         if (!node.canBeSwitchedOn()) {
-            return new SwitchOnProgress(false, "no power control switches it on, a person has to");
+            return new SwitchOnProgress(false, "no BMC switches it on, a person has to");
         }
         Switched switched = new Power(runner).on(target);
         if (switched instanceof Switched.SwitchRefused refused) {
-            return new SwitchOnProgress(false, "its power control refused to switch it on: " + refused.why());
+            return new SwitchOnProgress(false, "its BMC refused to switch it on: " + refused.why());
         }
         if (switched instanceof Switched.NotSent notSent) {
-            return new SwitchOnProgress(false, "its power control could not be asked: " + notSent.why());
+            return new SwitchOnProgress(false, "its BMC could not be asked: " + notSent.why());
         }
         if (switched instanceof Switched.Unclear unclear) {
             return new SwitchOnProgress(
-                    true, "whether its power control heard the request is not known: " + unclear.why());
+                    true, "whether its BMC heard the request is not known: " + unclear.why());
         }
-        return new SwitchOnProgress(true, "its power control was asked to switch it on");
+        return new SwitchOnProgress(true, "its BMC was asked to switch it on");
     }
 }

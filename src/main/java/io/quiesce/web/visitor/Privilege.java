@@ -28,7 +28,7 @@ public enum Privilege {
     REPORT_POWER_FAILURE(
             "Only power supplies, operators and administrators may report a power failure.", "powersupply", "operator"),
     GIVE_BACK("Only administrators may give back a cluster whose state is not known."),
-    TEST_NOTICES("Only administrators may send a test notice.");
+    TEST_NOTICES("Only administrators may send a test notification.");
 
     private final String refusal;
     private final Set<String> groups;

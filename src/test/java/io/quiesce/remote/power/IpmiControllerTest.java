@@ -103,14 +103,14 @@ class IpmiControllerTest {
                             .isEqualTo(new PowerState.PowerUnknown(it.err().text(), true));
                     assertThat(it.err().text())
                             .isEqualTo(
-                                    "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after"
+                                    "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after"
                                             + " 0.1 s a refused login is likelier"
                                             + " (Error: Unable to establish IPMI v2 / RMCP+ session)");
                 });
         assertThat(ask(request, exited("ipmi-no-bmc"), Duration.ofMillis(20_169)))
                 .isEqualTo(new NotStarted(
                         Reason.UNREACHABLE,
-                        "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after 20.2 s that it"
+                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after 20.2 s that it"
                                 + " is not there is likelier (Error: Unable to establish IPMI v2 / RMCP+ session)"));
     }
 
@@ -164,7 +164,7 @@ class IpmiControllerTest {
                 .isInstanceOfSatisfying(TimedOut.class, it -> {
                     assertThat(it.out()).isEqualTo(Output.EMPTY);
                     assertThat(it.err().text())
-                            .isEqualTo("ipmitool on the host mgmt, which asked the controller at 10.1.1.1, was ended:"
+                            .isEqualTo("ipmitool on the host mgmt, which asked the BMC at 10.1.1.1, was ended:"
                                     + " there was no answer within 60 s");
                 });
         assertThat(ask(PowerRequest.ON, new ConnectionLost("the line broke", printed, printed)))

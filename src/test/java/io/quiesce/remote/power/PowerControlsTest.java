@@ -140,7 +140,7 @@ class PowerControlsTest {
     @Test
     void saysWhichSystemIsNotThere() {
         assertThat(whyUnknown(read("nope")))
-                .contains("the controller at " + controller.url(), "404", "Systems/nope", "no domain with matching");
+                .contains("the BMC at " + controller.url(), "404", "Systems/nope", "no domain with matching");
     }
 
     @Test
@@ -312,7 +312,7 @@ class PowerControlsTest {
 
         assertThat(whyUnknown(
                         reading(redfish("1", URI.create("https://bmc.invalid"))).get()))
-                .contains("name of the controller at https://bmc.invalid is not known");
+                .contains("name of the BMC at https://bmc.invalid is not known");
     }
 
     @Test

@@ -53,7 +53,7 @@ class PowerTest {
     void takesNoOtherWordForAState() {
         assertThat(saying("accepted\n"))
                 .isEqualTo(new PowerUnknown(
-                        "the power control said 'accepted', expected on or off or powering-on or powering-off"));
+                        "the BMC said 'accepted', expected on or off or powering-on or powering-off"));
         assertThat(saying("")).isInstanceOf(PowerUnknown.class);
         assertThat(saying("OFF\n")).isInstanceOf(PowerUnknown.class);
     }
@@ -100,7 +100,7 @@ class PowerTest {
 
         nodes.when("power force-off").prints("off\n");
         assertThat(power.forceOff(N1))
-                .isEqualTo(new Unclear("the power control said 'off', expected accepted or sent"));
+                .isEqualTo(new Unclear("the BMC said 'off', expected accepted or sent"));
     }
 
     @Test

@@ -88,7 +88,7 @@ class IpmiOnManagementHostIT {
                         Switched.SwitchRefused.class,
                         it -> assertThat(it.why())
                                 .contains(
-                                        "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
+                                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
     }
 
     @Test

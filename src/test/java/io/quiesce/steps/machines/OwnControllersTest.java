@@ -167,7 +167,7 @@ class OwnControllersTest {
         assertThat(notToCut(E1))
                 .containsOnlyKeys(E1)
                 .containsValue(
-                        "nothing proves yet that the controller at https://bmc-e1 is its own. Cut the power of e1 by"
+                        "nothing proves yet that the BMC at https://bmc-e1 is its own. Cut the power of e1 by"
                                 + " hand, and retry");
     }
 
@@ -177,9 +177,9 @@ class OwnControllersTest {
         own.beforeShutdown(CLUSTER, rack);
         rack.hang("e1");
 
-        assertThat(notToCut(E1).get(E1)).startsWith("the controller at https://bmc-e1 belongs to m1.");
+        assertThat(notToCut(E1).get(E1)).startsWith("the BMC at https://bmc-e1 belongs to m1.");
         assertThat(own.notToSwitchOn(List.of(E1), rack))
-                .containsEntry(E1, "the controller at https://bmc-e1 belongs to m1, so a person has to switch e1 on");
+                .containsEntry(E1, "the BMC at https://bmc-e1 belongs to m1, so a person has to switch e1 on");
     }
 
     @Test

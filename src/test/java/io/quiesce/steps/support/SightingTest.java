@@ -118,9 +118,9 @@ class SightingTest {
                 .startsWith("it cannot be reached, but its power is not off yet (5 min");
         assertThat(seen(CLOSED, new Changing(Towards.ON)).notDown(FIVE_MINUTES))
                 .startsWith("its port is closed, but its power is being switched on (5 min");
-        assertThat(seen(CLOSED, new PowerUnknown("the controller at https://bmc refused the login of 'adm' (401)"))
+        assertThat(seen(CLOSED, new PowerUnknown("the BMC at https://bmc refused the login of 'adm' (401)"))
                         .notDown(FIVE_MINUTES))
-                .startsWith("its port is closed, but its power state could not be read: the controller at https://bmc")
+                .startsWith("its port is closed, but its power state could not be read: the BMC at https://bmc")
                 .contains("(401)");
     }
 

@@ -61,7 +61,7 @@ public final class MissingAddresses {
                     .formatted(String.join(", ", untold)));
         }
         if (!home.isSet()) {
-            sentences.add("Notices have no links, since quiesce.address is not set.");
+            sentences.add("Notifications have no links, since quiesce.address is not set.");
         }
         return sentences;
     }

@@ -54,7 +54,7 @@ public final class LeaseFirst {
             return Stream.of(diagram.violation(
                     Rule.LEASE_NOT_FIRST,
                     node,
-                    "A run comes to it without having taken the lease of the cluster.",
+                    "A run comes to it without having locked the cluster.",
                     "Make Lock cluster the first task of %s, with nothing but gateways before it."
                             .formatted(diagram.id())));
         }

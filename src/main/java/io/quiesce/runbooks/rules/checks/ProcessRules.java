@@ -27,7 +27,7 @@ public final class ProcessRules {
                 .map(diagram -> diagram.violation(
                         Rule.STARTABLE_PHASE,
                         diagram.process(),
-                        "The process can be started by people and takes no lease.",
+                        "The process can be started by people and does not lock its cluster.",
                         "Make Lock cluster its first task, or clear 'Startable' in the Modeler's group Tasklist if it is a"
                                 + " phase that others call."));
     }

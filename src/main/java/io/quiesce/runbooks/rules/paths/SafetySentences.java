@@ -76,7 +76,7 @@ final class SafetySentences {
                 Rule.PLAN_NOT_APPROVED,
                 task,
                 "A run can come to it without a plan that a person has approved.",
-                "Draw a survey and Approve plan before it, and let only 'approve' lead to it.");
+                "Put Run pre-flight checks and Approve plan before it, and let only 'approve' lead to it.");
     }
 
     static Violation notConfirmed(Diagram diagram, FlowNode task, String choice) {
@@ -106,8 +106,8 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,
-                "A run can come to it before a survey has made a plan.",
-                "Draw the survey before it on every path.");
+                "A run can come to it before the pre-flight checks have made a plan.",
+                "Put Run pre-flight checks before it on every path.");
     }
 
     static Violation doneUnseen(Diagram diagram, EndEvent end, StepDescription step) {

@@ -49,7 +49,7 @@ public final class NodeExaminer {
 
     private static final Duration DEADLINE = Duration.ofMinutes(4);
     private static final Duration MOUNT_DEADLINE = Duration.ofSeconds(15);
-    private static final String WHAT = "the look at a node's health";
+    private static final String WHAT = "the probe of a node's health";
 
     /** Each disk of ALBA must be a mount; its directory names the ASD. */
     private static final String DISKS =

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 public final class NodeProbe {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
-    private static final String WHAT = "the look at a node";
+    private static final String WHAT = "the probe of a node";
 
     /** Units whose names begin as ours do, but which belong to Open vSwitch. */
     private static final Set<String> OPEN_VSWITCH =

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class Versions {
 
     private static final Duration DEADLINE = Duration.ofSeconds(90);
-    private static final String WHAT = "the look at versions";
+    private static final String WHAT = "the probe of versions";
     private static final Pattern PACKAGE = Pattern.compile("(\\S+) (\\S+)");
     private static final Pattern NAMES = Pattern.compile("(PRETTY_NAME|NAME|VERSION)=\"?([^\"]*)\"?");
     private static final List<String> WANTED = List.of(

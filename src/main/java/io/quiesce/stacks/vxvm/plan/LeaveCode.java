@@ -7,7 +7,7 @@ import java.util.List;
 /** The findings about a node that is to leave the cluster. */
 public enum LeaveCode implements FindingCode {
     NO_SECOND_PROBE("The node was not checked a second time: nobody knows if all is quiet."),
-    RECONFIGURATION_BEGAN("The cluster is not quiet: a reconfiguration began between two looks."),
+    RECONFIGURATION_BEGAN("The cluster is not quiet: a reconfiguration began between two checks."),
     LAST_MEMBER("The node is the last member: nobody would be left to confirm that it left cleanly, and shared"
             + " volumes could be used nowhere."),
     ONE_SURVIVOR("One member is left afterwards: nobody but that one can confirm that the node has left cleanly, and"
@@ -22,7 +22,7 @@ public enum LeaveCode implements FindingCode {
     NOT_A_MEMBER("The node is {state}: there is nothing that it could leave.", "state"),
     SECOND_PROBE_FAILED("The node did not answer a second time: {reason}.", "reason"),
     RECONFIGURED(
-            "The cluster is not quiet: a reconfiguration took place between two looks ({before}, then {after}).",
+            "The cluster is not quiet: a reconfiguration took place between two checks ({before}, then {after}).",
             "before",
             "after"),
     BY_VCS("VCS controls CVM here: it is asked to take the group {cvmGroup} offline.", "cvmGroup"),

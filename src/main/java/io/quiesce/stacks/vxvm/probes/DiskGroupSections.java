@@ -69,6 +69,6 @@ public record DiskGroupSections(String name, List<Section> parts) {
     }
 
     private Section only(String part) {
-        return Probes.only(new Sections(parts), "the look at disk group " + name, part);
+        return Probes.only(new Sections(parts), "the probe of disk group " + name, part);
     }
 }

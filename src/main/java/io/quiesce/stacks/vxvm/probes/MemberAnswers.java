@@ -38,7 +38,7 @@ import java.util.TreeSet;
  */
 final class MemberAnswers {
 
-    static final String WHAT = "the look at a member";
+    static final String WHAT = "the probe of a member";
 
     private final Sections sections;
 

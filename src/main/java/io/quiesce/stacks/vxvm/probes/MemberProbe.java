@@ -114,7 +114,7 @@ public final class MemberProbe {
     }
 
     private static Reading<Vcs> groups(Exited exited) {
-        String what = "the look at the service groups";
+        String what = "the probe of the service groups";
         Sections sections = Sections.read(what, exited);
         return Probes.readUnless(VCS.failures(sections, Set.of(), Set.of("summary")), exited, () -> {
             SectionReader required = new SectionReader(VCS, sections, what);

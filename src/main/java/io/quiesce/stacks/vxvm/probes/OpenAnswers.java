@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  */
 final class OpenAnswers {
 
-    static final String WHAT = "the look at open volumes";
+    static final String WHAT = "the probe of open volumes";
     private static final String NO_FILE = "No such file or directory";
     private static final int NONE_FOUND = 1;
 

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 public final class RecoveredBlocks {
 
     private static final Duration DEADLINE = Duration.ofMinutes(1);
-    private static final String WHAT = "the look at recovered blocks";
+    private static final String WHAT = "the probe of recovered blocks";
     private static final Probes PROBES =
             new Probes().eachGroup().ask("recovery", "vxstat -g \"$g\" -f b").endEach();
 

@@ -21,10 +21,10 @@ sealed interface CutOff {
     /** @param power what the node's power control reports; empty if the node has no control that can cut it off */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
-            return new OnlyByHand("no power control cuts it off, a person has to");
+            return new OnlyByHand("no BMC cuts it off, a person has to");
         }
         if (power.get() instanceof PowerState.PowerUnknown unknown) {
-            return new NotNow("its power control could not be asked: " + unknown.why());
+            return new NotNow("its BMC could not be asked: " + unknown.why());
         }
         if (power.get() instanceof PowerState.Off) {
             return new AlreadyPowerless();
