@@ -31,7 +31,7 @@
   </scm>
 
   <properties>
-    <!-- mvn verify runs the tests without a tag; io.quiesce.Part lists the tags -->
+    <!-- mvn verify runs the tests without a tag; io.quiesce.support.Part lists the tags -->
     <included.tags/>
     <excluded.tags>any()</excluded.tags>
     <!-- more than two cores need, because much of the time is spent waiting for timers and hosts -->

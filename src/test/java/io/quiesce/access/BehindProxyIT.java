@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.FreePort;
-import io.quiesce.Part;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
 import java.io.File;

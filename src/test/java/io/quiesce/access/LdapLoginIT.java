@@ -6,7 +6,7 @@ import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.access.ldap.TestDirectory;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;

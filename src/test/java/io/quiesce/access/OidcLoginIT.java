@@ -5,7 +5,7 @@ import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
 import static io.quiesce.access.oidc.MockProvider.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.access.oidc.MockProvider;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;

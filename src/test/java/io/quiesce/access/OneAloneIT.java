@@ -3,8 +3,8 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.RecordedDecision;

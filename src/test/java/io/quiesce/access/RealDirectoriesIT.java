@@ -8,7 +8,7 @@ import com.unboundid.ldap.sdk.DeleteRequest;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldap.sdk.controls.ManageDsaITRequestControl;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.access.ldap.Slapd;
 import io.quiesce.access.oidc.Keycloak;
 import io.quiesce.access.oidc.MockProvider;

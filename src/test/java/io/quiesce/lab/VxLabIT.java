@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.OnPostgres;
-import io.quiesce.Part;
+import io.quiesce.support.OnPostgres;
+import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
 
 @OnPostgres

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.runbooks.folder.Shipped;

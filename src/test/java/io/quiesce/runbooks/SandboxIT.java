@@ -5,8 +5,8 @@ import static io.quiesce.runbooks.folder.Xml.parameters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.runbooks.folder.Xml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

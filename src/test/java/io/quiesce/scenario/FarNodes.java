@@ -1,7 +1,7 @@
 package io.quiesce.scenario;
 
-import io.quiesce.Stacks;
-import io.quiesce.Wire;
+import io.quiesce.support.Stacks;
+import io.quiesce.support.wire.Wire;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.io.IOException;

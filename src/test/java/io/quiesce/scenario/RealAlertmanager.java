@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.FreePort;
-import io.quiesce.Runs;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.story.Fault;
+import io.quiesce.story.scripted.Fault;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import io.quiesce.story.Fault;
+import io.quiesce.story.scripted.Fault;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -5,8 +5,8 @@ import static io.quiesce.simulation.CephState.LEDGER;
 
 import io.quiesce.simulation.CephState.Daemon;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.ScriptedCeph;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;

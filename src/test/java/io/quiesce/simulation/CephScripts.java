@@ -12,7 +12,7 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.simulation.CephState.Daemon;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.HashSet;

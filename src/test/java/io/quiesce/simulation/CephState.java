@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

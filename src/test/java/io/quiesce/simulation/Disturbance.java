@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
 import io.quiesce.simulation.Wire.Mishap;
-import io.quiesce.story.Fault;
+import io.quiesce.story.scripted.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.quiesce.simulation;
 
-import static io.quiesce.story.ScriptedCluster.exits;
+import static io.quiesce.story.scripted.ScriptedCluster.exits;
 
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.quiesce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.Fault;
+import io.quiesce.story.scripted.Fault;
 import java.time.Clock;
 import java.util.EnumSet;
 import java.util.Map;

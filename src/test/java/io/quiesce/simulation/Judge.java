@@ -2,7 +2,7 @@ package io.quiesce.simulation;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.Fault;
+import io.quiesce.story.scripted.Fault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.quiesce.simulation;
 
-import static io.quiesce.story.ScriptedOpenVStorage.BACKEND;
-import static io.quiesce.story.ScriptedOpenVStorage.STORAGE_NODES;
+import static io.quiesce.story.scripted.ScriptedOpenVStorage.BACKEND;
+import static io.quiesce.story.scripted.ScriptedOpenVStorage.STORAGE_NODES;
 
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedCluster;
-import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

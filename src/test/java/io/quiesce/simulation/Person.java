@@ -2,8 +2,8 @@ package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

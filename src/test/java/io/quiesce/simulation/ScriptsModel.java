@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import static io.quiesce.story.ScriptedCluster.prints;
+import static io.quiesce.story.scripted.ScriptedCluster.prints;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
@@ -10,7 +10,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

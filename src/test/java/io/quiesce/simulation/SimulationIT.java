@@ -1,6 +1,6 @@
 package io.quiesce.simulation;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quiesce.simulation;
 
 import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.Desk;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -2,10 +2,10 @@ package io.quiesce.simulation;
 
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedCluster;
-import io.quiesce.story.ScriptedVcs;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

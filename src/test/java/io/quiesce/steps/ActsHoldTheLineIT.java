@@ -6,8 +6,8 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;

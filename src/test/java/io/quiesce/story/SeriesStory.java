@@ -1,5 +1,7 @@
 package io.quiesce.story;
 
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.Fault;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.series.Series;

@@ -1,5 +1,6 @@
 package io.quiesce.story;
 
+import io.quiesce.story.scripted.ScriptedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.automation.status.ClusterStatus;

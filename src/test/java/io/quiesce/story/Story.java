@@ -1,5 +1,6 @@
 package io.quiesce.story;
 
+import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.scenario.Desk;

@@ -3,7 +3,7 @@ package io.quiesce.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;

@@ -2,7 +2,7 @@ package io.quiesce.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.web.overview.Overview;

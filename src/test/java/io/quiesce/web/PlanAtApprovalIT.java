@@ -3,7 +3,7 @@ package io.quiesce.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.run.plan.PlanRow;

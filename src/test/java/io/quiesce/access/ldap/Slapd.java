@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
-import io.quiesce.FreePort;
+import io.quiesce.support.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static io.quiesce.access.ldap.TestDirectory.BASE;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quiesce.access.oidc;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quiesce.FreePort;
+import io.quiesce.support.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.FreePort;
-import io.quiesce.Part;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.core.api.Routes;
 import io.quiesce.runbooks.TestDiagrams;

@@ -1,7 +1,7 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quiesce.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

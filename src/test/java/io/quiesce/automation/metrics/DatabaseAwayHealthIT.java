@@ -1,10 +1,10 @@
 package io.quiesce.automation.metrics;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quiesce.automation.schedule;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package io.quiesce.automation.silences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.ScriptedHosts;
+import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;

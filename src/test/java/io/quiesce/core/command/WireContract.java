@@ -2,7 +2,7 @@ package io.quiesce.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Wire.Trouble;
+import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;

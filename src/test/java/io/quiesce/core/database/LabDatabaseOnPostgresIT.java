@@ -1,7 +1,7 @@
 package io.quiesce.core.database;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;

@@ -3,7 +3,7 @@ package io.quiesce.inventory.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Names;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.quiesce.inventory.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;

@@ -6,7 +6,7 @@ import static io.quiesce.run.reload.InventoryOnDisk.text;
 import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabNode;
 import io.quiesce.lab.LabOptions;

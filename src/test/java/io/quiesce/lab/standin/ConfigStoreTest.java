@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static io.quiesce.lab.standin.PretendedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Files;

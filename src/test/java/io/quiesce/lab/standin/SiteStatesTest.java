@@ -2,7 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;

@@ -1,7 +1,7 @@
 package io.quiesce.record.audit;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import io.quiesce.record.transcript.TestRows;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;

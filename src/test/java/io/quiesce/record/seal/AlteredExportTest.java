@@ -2,7 +2,7 @@ package io.quiesce.record.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.record.seal.Alterations.Altered;
 import io.quiesce.record.seal.Auditor.Verdict;
 import io.quiesce.record.transcript.TestRows;

@@ -3,7 +3,7 @@ package io.quiesce.record.seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.record.transcript.TestRows;
 import java.io.IOException;
 import java.nio.file.Path;

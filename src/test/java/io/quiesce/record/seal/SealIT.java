@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quiesce.InEngine;
-import io.quiesce.Part;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.record.seal.SealState.Verdict;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.web.TidyUpRuns;

@@ -3,7 +3,7 @@ package io.quiesce.record.transcript;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;

@@ -4,7 +4,7 @@ import static io.quiesce.record.transcript.TestRows.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;

@@ -2,7 +2,7 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;

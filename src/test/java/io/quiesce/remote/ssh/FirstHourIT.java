@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.FreePort;
-import io.quiesce.Part;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.manual.Page;
 import java.io.File;

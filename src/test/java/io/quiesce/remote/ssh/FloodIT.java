@@ -2,7 +2,7 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,6 @@
 package io.quiesce.remote.ssh;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;

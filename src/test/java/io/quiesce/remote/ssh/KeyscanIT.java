@@ -2,7 +2,7 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.quiesce.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.quiesce.Part;
-import io.quiesce.Wire;
+import io.quiesce.support.Part;
+import io.quiesce.support.wire.Wire;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;

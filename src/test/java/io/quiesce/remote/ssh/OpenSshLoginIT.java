@@ -4,7 +4,7 @@ import static io.quiesce.remote.ssh.OpenSshTools.publicHalf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;

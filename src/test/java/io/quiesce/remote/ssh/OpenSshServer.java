@@ -3,7 +3,7 @@ package io.quiesce.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.FreePort;
+import io.quiesce.support.FreePort;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;

@@ -2,8 +2,8 @@ package io.quiesce.remote.ssh;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Wire;
-import io.quiesce.Wire.Trouble;
+import io.quiesce.support.wire.Wire;
+import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;

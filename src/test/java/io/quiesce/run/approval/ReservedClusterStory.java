@@ -10,7 +10,7 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.nio.file.Path;

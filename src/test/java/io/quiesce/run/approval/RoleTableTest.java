@@ -3,7 +3,7 @@ package io.quiesce.run.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import io.quiesce.ProductClasses;
+import io.quiesce.support.ProductClasses;
 import io.quiesce.access.WorkGroup;
 import io.quiesce.run.approval.RoleTable.Access;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.quiesce.run.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.time.Duration;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.ProcessEngine;

@@ -1,13 +1,13 @@
 package io.quiesce.run.execution;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.run.execution.Diagrams.step;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.run.step.EngineWithToldSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Hang;

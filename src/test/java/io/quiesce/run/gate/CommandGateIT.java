@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner;

@@ -7,7 +7,7 @@ import static io.quiesce.run.reload.InventoryOnDisk.text;
 import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.record.audit.AuditInMemory;

@@ -1,6 +1,6 @@
 package io.quiesce.run.step;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static io.quiesce.record.transcript.TestRows.number;
 import static io.quiesce.record.transcript.TestRows.text;
@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.ScriptedCommandRunner;

@@ -1,6 +1,6 @@
 package io.quiesce.run.step;
 
-import io.quiesce.Runs;
+import io.quiesce.support.Runs;
 import io.quiesce.run.execution.Diagrams;
 import org.camunda.bpm.engine.RuntimeService;
 import org.junit.jupiter.api.AfterEach;

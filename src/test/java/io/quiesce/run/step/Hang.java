@@ -1,6 +1,6 @@
 package io.quiesce.run.step;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import java.util.concurrent.CountDownLatch;

@@ -3,7 +3,7 @@ package io.quiesce.run.step;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
-import io.quiesce.ProductClasses;
+import io.quiesce.support.ProductClasses;
 import io.quiesce.core.command.FanOut;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;

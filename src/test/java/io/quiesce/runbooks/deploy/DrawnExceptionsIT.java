@@ -2,8 +2,8 @@ package io.quiesce.runbooks.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.Sketch;
 import java.io.ByteArrayInputStream;

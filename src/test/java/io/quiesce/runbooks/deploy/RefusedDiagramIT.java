@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.Shipped;

@@ -2,8 +2,8 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

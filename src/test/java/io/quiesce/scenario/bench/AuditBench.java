@@ -2,7 +2,7 @@ package io.quiesce.scenario.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Postgres;
+import io.quiesce.support.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.engines.Forked;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
-import io.quiesce.Part;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;

@@ -3,7 +3,7 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.ScriptDelivery;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;

@@ -2,7 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.engines.Forked;
 import io.quiesce.scenario.engines.LeftBehind;
 import java.io.IOException;

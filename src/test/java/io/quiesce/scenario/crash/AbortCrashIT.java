@@ -3,8 +3,8 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
-import io.quiesce.Stacks;
+import io.quiesce.support.Part;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.remote.ssh.SshCommandRunner;

@@ -1,7 +1,7 @@
 package io.quiesce.scenario.crash;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Postgres;
+import io.quiesce.support.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;

@@ -3,7 +3,7 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.OwnProcesses;

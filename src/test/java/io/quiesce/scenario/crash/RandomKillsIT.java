@@ -2,7 +2,7 @@ package io.quiesce.scenario.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.crash.CrashScenario.Plan;
 import io.quiesce.scenario.crash.CrashScenario.Result;
 import io.quiesce.scenario.crash.CrashScenario.Store;

@@ -1,6 +1,6 @@
 package io.quiesce.scenario.engines;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
 
 /** The runs of commit 5995c45a. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;

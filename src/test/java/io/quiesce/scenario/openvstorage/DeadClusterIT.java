@@ -3,9 +3,9 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
-import io.quiesce.Wire;
-import io.quiesce.Wire.Trouble;
+import io.quiesce.support.Part;
+import io.quiesce.support.wire.Wire;
+import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.FurtherNodes;
 import io.quiesce.scenario.LabHosts;

@@ -2,8 +2,8 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
-import io.quiesce.Stacks;
+import io.quiesce.support.Part;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.FanOut;

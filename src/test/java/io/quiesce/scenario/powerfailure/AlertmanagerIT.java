@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
-import io.quiesce.Runs;
+import io.quiesce.support.Part;
+import io.quiesce.support.Runs;
 import io.quiesce.scenario.RealAlertmanager;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;

@@ -3,8 +3,8 @@ package io.quiesce.scenario.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;

@@ -3,8 +3,8 @@ package io.quiesce.scenario.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.FreePort;
-import io.quiesce.Runs;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Runs;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Unpacked;
 import java.io.IOException;

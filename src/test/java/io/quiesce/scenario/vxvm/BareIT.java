@@ -4,7 +4,7 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUS
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;

@@ -3,7 +3,7 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.basics.Json;
 import io.quiesce.scenario.Run;
 import java.util.ArrayList;

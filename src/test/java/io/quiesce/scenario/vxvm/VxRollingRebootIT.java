@@ -2,7 +2,7 @@ package io.quiesce.scenario.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
 import java.util.List;
 import java.util.Map;

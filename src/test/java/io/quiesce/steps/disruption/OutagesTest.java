@@ -2,7 +2,7 @@ package io.quiesce.steps.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.lease.Lease;

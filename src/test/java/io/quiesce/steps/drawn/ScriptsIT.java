@@ -3,7 +3,7 @@ package io.quiesce.steps.drawn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;

@@ -4,8 +4,8 @@ import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.lease.Lease;

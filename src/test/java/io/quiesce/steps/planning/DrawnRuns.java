@@ -2,7 +2,7 @@ package io.quiesce.steps.planning;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Runs;
+import io.quiesce.support.Runs;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;

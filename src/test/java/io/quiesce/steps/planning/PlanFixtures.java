@@ -1,6 +1,6 @@
 package io.quiesce.steps.planning;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.Surveyed;

@@ -4,7 +4,7 @@ import static io.quiesce.core.facts.Finding.informs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.Stacks;
+import io.quiesce.support.Stacks;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Cluster;

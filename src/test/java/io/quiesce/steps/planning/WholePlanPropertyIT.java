@@ -2,7 +2,7 @@ package io.quiesce.steps.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;

@@ -33,7 +33,7 @@ import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.story.ScriptedHosts;
+import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
 import org.junit.jupiter.api.Test;
 

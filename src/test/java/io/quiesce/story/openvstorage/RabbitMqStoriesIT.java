@@ -3,9 +3,9 @@ package io.quiesce.story.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedOpenVStorage;
-import io.quiesce.story.ScriptedServices;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedServices;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;

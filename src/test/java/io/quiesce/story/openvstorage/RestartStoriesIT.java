@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;

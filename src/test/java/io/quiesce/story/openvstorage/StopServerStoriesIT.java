@@ -3,8 +3,8 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quiesce.story.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.SeriesStory;

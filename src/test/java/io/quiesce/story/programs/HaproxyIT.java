@@ -2,7 +2,7 @@ package io.quiesce.story.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.story.SeriesStory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;

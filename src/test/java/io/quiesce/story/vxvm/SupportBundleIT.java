@@ -11,7 +11,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.stacks.Replay;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;

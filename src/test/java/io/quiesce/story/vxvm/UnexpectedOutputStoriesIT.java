@@ -3,8 +3,8 @@ package io.quiesce.story.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quiesce.story.vxvm;
 
-import static io.quiesce.story.ScriptedVcs.CVM;
-import static io.quiesce.story.ScriptedVcs.DATABASE;
-import static io.quiesce.story.ScriptedVcs.MOUNT;
+import static io.quiesce.story.scripted.ScriptedVcs.CVM;
+import static io.quiesce.story.scripted.ScriptedVcs.DATABASE;
+import static io.quiesce.story.scripted.ScriptedVcs.MOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.plan.JoinCode;
@@ -10,8 +10,8 @@ import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;

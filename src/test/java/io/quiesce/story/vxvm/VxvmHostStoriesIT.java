@@ -7,7 +7,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.runbooks.folder.WholeRunbook;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;

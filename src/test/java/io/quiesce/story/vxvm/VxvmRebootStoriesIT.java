@@ -2,8 +2,8 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.Fault;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.steps.machines.HostCode;
-import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;

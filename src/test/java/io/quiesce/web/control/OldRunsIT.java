@@ -3,7 +3,7 @@ package io.quiesce.web.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.InEngine;
+import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptCall;

@@ -1,11 +1,11 @@
 package io.quiesce.web.live;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.execution.engines.WorkSettings;
 import io.quiesce.run.step.Hang;

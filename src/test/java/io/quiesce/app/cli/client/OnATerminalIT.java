@@ -6,7 +6,7 @@ import static io.quiesce.core.api.RunStatus.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.app.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;

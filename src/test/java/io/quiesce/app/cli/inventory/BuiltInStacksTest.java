@@ -2,7 +2,7 @@ package io.quiesce.app.cli.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.ProductClasses;
+import io.quiesce.support.ProductClasses;
 import io.quiesce.steps.support.StackSupport;
 import java.lang.reflect.Constructor;
 import java.util.HashMap;

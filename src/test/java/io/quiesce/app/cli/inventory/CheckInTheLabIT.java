@@ -3,7 +3,7 @@ package io.quiesce.app.cli.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;

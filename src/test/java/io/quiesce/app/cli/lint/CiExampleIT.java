@@ -2,7 +2,7 @@ package io.quiesce.app.cli.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.manual.Page;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quiesce.automation.notifications.channels;
 
-import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static io.quiesce.record.transcript.TestRows.number;
 import static io.quiesce.record.transcript.TestRows.texts;
@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.InEngine;
-import io.quiesce.Runs;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.automation.notifications.channels.MailServer.Mail;
 import io.quiesce.core.basics.Json;
 import io.quiesce.run.execution.Diagrams;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Part;
-import io.quiesce.Postgres;
-import io.quiesce.Wire;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
+import io.quiesce.support.wire.Wire;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

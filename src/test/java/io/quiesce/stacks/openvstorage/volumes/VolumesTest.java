@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.Part;
+import io.quiesce.support.Part;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.PretendedHost;

@@ -1,0 +1,130 @@
+package io.quiesce.architecture;
+
+import io.quiesce.support.Part;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.openvstorage.OneShutdownIT;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Each test runs in exactly one command, and there in exactly one part. */
+class PartsTest {
+
+    private static final List<String> SYSTEM = List.of(
+            Part.LAB,
+            Part.BROWSER,
+            Part.PACKAGE,
+            Part.POSTGRESQL,
+            Part.SSH,
+            Part.DIRECTORIES,
+            Part.PROGRAMS,
+            Part.UPGRADE,
+            Part.CRASH);
+
+    /** What starts a browser, a database server or an engine, or skips a test. */
+    private static final Pattern BEYOND_THE_JVM =
+            Pattern.compile("new RealBrowser|\\bPostgres\\.|@OnPostgres|\\bForked\\.|Assumptions|@Enabled|@Disabled");
+
+    private static final String TEST_NAME = ".*(Test|IT)";
+
+    private static final List<Found> TESTS = discover();
+
+    /** A test method, with the outermost class that runs it. */
+    private record Found(Class<?> type, String method, List<String> tags) {}
+
+    @Test
+    void everyTestHasAtMostOneTagAndEveryTagIsAPart() {
+        assertThat(TESTS).hasSizeGreaterThan(1_000);
+        assertThat(TESTS).filteredOn(test -> test.tags().size() > 1).isEmpty();
+        assertThat(TESTS.stream().flatMap(test -> test.tags().stream()).distinct())
+                .filteredOn(tag -> !tag.equals(Part.SIMULATION))
+                .containsExactlyInAnyOrderElementsOf(SYSTEM);
+    }
+
+    /** {@code LeftBehindMaker} is a tool, which is run by hand for each release. */
+    @Test
+    void mavenFindsEveryClassByItsName() {
+        assertThat(TESTS)
+                .filteredOn(test -> !test.type().getName().matches(TEST_NAME))
+                .allMatch(test -> test.type().getSimpleName().matches(".*Bench|LeftBehindMaker")
+                        && test.tags().isEmpty());
+    }
+
+    @Test
+    void theProfileRunsAcceptsAndListsAllParts() throws IOException {
+        assertThat(Files.readString(Path.of("pom.xml")))
+                .contains(
+                        "<part>%s</part>".formatted(String.join(",", SYSTEM)),
+                        "<regex>((%s)(".formatted(String.join("|", SYSTEM)),
+                        "of %s</regexMessage>".formatted(String.join(",", SYSTEM)));
+    }
+
+    @Test
+    void verifyHasOneScenarioInTheLab() {
+        assertThat(whollyInVerify())
+                .filteredOn(ScenarioIT.class::isAssignableFrom)
+                .containsOnly(OneShutdownIT.class);
+    }
+
+    /** The one exception skips its look at the notices if Maven is offline, and cannot make them. */
+    @Test
+    void verifyNeedsNoOtherProgramAndSkipsNothing() {
+        assertThat(whollyInVerify())
+                .filteredOn(type -> BEYOND_THE_JVM.matcher(source(type)).find() && type != PartsTest.class)
+                .extracting(Class::getSimpleName)
+                .containsExactly("JarContentsIT");
+    }
+
+    private static Stream<Class<?>> whollyInVerify() {
+        Map<Class<?>, Boolean> isUntagged = new HashMap<>();
+        TESTS.forEach(test -> isUntagged.merge(test.type(), test.tags().isEmpty(), Boolean::logicalAnd));
+        return isUntagged.keySet().stream().filter(isUntagged::get).filter(type -> type.getName()
+                .matches(TEST_NAME));
+    }
+
+    private static String source(Class<?> type) {
+        try {
+            return Files.readString(Path.of("src/test/java", type.getName().replace('.', '/') + ".java"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Found> discover() {
+        TestPlan plan = LauncherFactory.create()
+                .discover(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of("target/test-classes"))))
+                        .filters(EngineFilter.includeEngines("junit-jupiter"))
+                        .build());
+        return plan.getRoots().stream()
+                .flatMap(engine -> plan.getDescendants(engine).stream())
+                .flatMap(PartsTest::asTestMethod)
+                .toList();
+    }
+
+    private static Stream<Found> asTestMethod(TestIdentifier node) {
+        if (!(node.getSource().orElse(null) instanceof MethodSource method)) {
+            return Stream.empty();
+        }
+        List<String> tags = node.getTags().stream().map(TestTag::getName).toList();
+        return Stream.of(new Found(method.getJavaClass().getNestHost(), method.getMethodName(), tags));
+    }
+}

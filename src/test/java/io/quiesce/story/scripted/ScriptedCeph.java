@@ -1,0 +1,86 @@
+package io.quiesce.story.scripted;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.Target;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The Ceph hosts ce-1 to ce-4, and the application ledger on ce-c1. Each script succeeds unless the story says
+ * otherwise. What the scripts do to a cluster is shown in the lab.
+ */
+public class ScriptedCeph extends ScriptedCluster {
+
+    public static final List<String> SERVERS = List.of("ce-1", "ce-2", "ce-3", "ce-4");
+
+    private static final String FOLDER = "scripts/ceph/";
+
+    private final Map<String, CommandResult> answers = new HashMap<>();
+    private final List<String> lines = new ArrayList<>();
+    private Map<String, String> environment = Map.of();
+    private Runnable duringPatch = () -> {};
+
+    public ScriptedCeph(Clock clock) {
+        super("ceph", clock, "ce-1", "ce-2", "ce-3", "ce-4", "ce-c1");
+        application("ledger", "ce-c1");
+        on(FOLDER + ".*", (node, line) -> {
+            lines.add(line.substring(FOLDER.length()));
+            String script = line.substring(FOLDER.length(), line.indexOf(".py"));
+            String arguments = line.substring(line.indexOf(".py") + ".py".length())
+                    .replace("'", "")
+                    .strip();
+            return script(node, script, arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
+        });
+    }
+
+    /** @param script its name without folder and ending; with arguments, it stands for only that call */
+    public synchronized void answer(String script, int exitCode, String output) {
+        answers.put(script, new Exited(exitCode, Output.of(output + "\n"), Output.EMPTY));
+    }
+
+    /** Each call of a script with its arguments, without the folder. */
+    public synchronized List<String> lines() {
+        return List.copyOf(lines);
+    }
+
+    /** The variables that the latest script got. */
+    public synchronized Map<String, String> environment() {
+        return environment;
+    }
+
+    public synchronized void fix(String script) {
+        answers.remove(script);
+    }
+
+    public synchronized void duringPatch(Runnable event) {
+        duringPatch = event;
+    }
+
+    @Override
+    public synchronized CommandResult run(Target target, Command command) {
+        command.script().ifPresent(call -> environment = call.environment());
+        CommandResult result = super.run(target, command);
+        if (command.kind().isAct() && command.line().contains("install-updates")) {
+            duringPatch.run();
+        }
+        return result;
+    }
+
+    /** Answers one call of a script on this node. */
+    protected CommandResult script(String node, String script, List<String> arguments) {
+        CommandResult given = answers.getOrDefault(script + " " + String.join(" ", arguments), answers.get(script));
+        if (given != null) {
+            return given;
+        }
+        if (!script.matches("(check|list|may|wait)-.*")) {
+            changed("run", script);
+        }
+        return prints(script.equals("restore") ? "{\"unrecorded\": \"\"}" : "OK");
+    }
+}

@@ -1,0 +1,60 @@
+package io.quiesce.story.status;
+
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.Fault;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.DueReboots;
+import io.quiesce.scenario.Desk;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** The state of a cluster says which of its hosts need a reboot. */
+class NeededRebootsIT extends StatusStory<ScriptedCluster> {
+
+    @LocalServerPort
+    private int port;
+
+    NeededRebootsIT() {
+        super(clock -> {
+            ScriptedCluster hosts = new ScriptedCluster("web", clock, "web-1", "web-2");
+            hosts.application("shop", "web-1");
+            return hosts;
+        });
+    }
+
+    private String page(String path) {
+        return new String(new Desk(port, "admin").file(path), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aHostIsCountedUntilItsReboot() {
+        hosts.patchByHand("web-2");
+
+        assertThat(checkNow().reboots()).isEqualTo(new DueReboots(List.of("web-2"), List.of()));
+        assertThat(page("/")).contains("1 host needs a reboot");
+        assertThat(page("/api/v1/clusters/web")).contains("\"needReboot\":[\"web-2\"]");
+
+        StoryRun run = start("hosts-reboot-host", Map.of("node", "web-2")).approve();
+        run.endsAt("End_HostIsBack");
+
+        assertThat(after(run).reboots()).isEqualTo(new DueReboots(List.of(), List.of()));
+        assertThat(page("/")).doesNotContain("needs a reboot");
+    }
+
+    @Test
+    void aHostWithoutAnAnswerIsUnknownAndDoesNotDegradeTheCluster() {
+        hosts.fault("web-1", Fault.NEEDED_UNKNOWN);
+
+        ClusterState state = checkNow();
+
+        assertThat(state.reboots()).isEqualTo(new DueReboots(List.of(), List.of("web-1")));
+        assertThat(state.problems()).isEmpty();
+    }
+}

@@ -1,0 +1,71 @@
+package io.quiesce.support;
+
+import io.quiesce.support.wire.Wire;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** A real local PostgreSQL server that all tests of a JVM share. Each caller gets a database of its own. */
+public final class Postgres {
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    private final int port;
+    private final String name;
+
+    private Postgres(int port, String name) {
+        this.port = port;
+        this.name = name;
+    }
+
+    /** Starts on first use and stops with the JVM. */
+    private static final class Server {
+
+        static final EmbeddedPostgres RUNNING = begin();
+
+        private static EmbeddedPostgres begin() {
+            try {
+                return EmbeddedPostgres.builder()
+                        .setServerConfig("max_connections", "200")
+                        .start();
+            } catch (IOException e) {
+                throw new UncheckedIOException("PostgreSQL does not start", e);
+            }
+        }
+    }
+
+    public static Postgres empty() {
+        EmbeddedPostgres server = Server.RUNNING;
+        String name = "quiesce" + NUMBER.incrementAndGet();
+        try (Connection connection = server.getPostgresDatabase().getConnection()) {
+            connection.createStatement().execute("create database " + name);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+        return new Postgres(server.getPort(), name);
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** Returns the JDBC URL, which includes the user. */
+    public String url() {
+        return url(port);
+    }
+
+    /** Returns the JDBC URL with another port, such as that of a {@link Wire}. */
+    public String url(int anotherPort) {
+        return "jdbc:postgresql://127.0.0.1:%d/%s?user=postgres".formatted(anotherPort, name);
+    }
+
+    /** Returns a client that is independent of the application. */
+    public JdbcClient client() {
+        return JdbcClient.create(new DriverManagerDataSource(url()));
+    }
+}
