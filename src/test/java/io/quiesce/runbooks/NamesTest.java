@@ -6,6 +6,7 @@ import io.quiesce.core.basics.Sha256;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
+import io.quiesce.support.Generated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class NamesTest {
                 String name = picture.getFileName().toString().replace(".svg", ".bpmn");
                 Path diagram = Path.of(name.startsWith("STACK") ? "processes/stack" : "processes", name);
                 assertThat(Files.readString(picture).lines().findFirst())
-                        .as("%s is out of date: run .ci/diagrams", picture)
+                        .as(Generated.outOfDate(picture))
                         .contains("<!-- %s -->".formatted(Sha256.of(Files.readString(diagram))));
             });
         }

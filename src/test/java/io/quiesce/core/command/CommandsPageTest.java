@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.quiesce.support.Generated;
 import io.quiesce.support.ProductClasses;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Set;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 class CommandsPageTest {
 
     private static final Path PAGE = Path.of("docs/reference/commands.md");
-    private static final String COMMAND = "mvn test -Dtest=CommandsPageTest -Dcommands.page=write";
 
     private static final String HEAD =
             """
@@ -34,7 +33,7 @@ class CommandsPageTest {
             | program | source | seen |
             |---|---|---|
             """
-                    .formatted(COMMAND);
+                    .formatted(Generated.COMMAND);
 
     /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(
@@ -76,11 +75,7 @@ class CommandsPageTest {
 
     @Test
     void thePageInTheRepositoryIsWhatTheCodeSays() throws IOException {
-        if ("write".equals(System.getProperty("commands.page"))) {
-            Files.writeString(PAGE, page());
-        }
-
-        assertThat(Files.readString(PAGE)).as("write it by: " + COMMAND).isEqualTo(page());
+        Generated.assertCurrent(PAGE, page());
     }
 
     @Test

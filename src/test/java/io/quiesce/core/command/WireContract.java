@@ -2,11 +2,11 @@ package io.quiesce.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.support.wire.Wire.Trouble;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

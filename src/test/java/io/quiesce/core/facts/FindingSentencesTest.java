@@ -2,8 +2,8 @@ package io.quiesce.core.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.support.Generated;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +14,7 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * The only test that knows the wording of findings. To approve a change, copy {@code target/findings.txt} over the
- * approved file.
+ * The only test that knows the wording of findings. To approve a change, regenerate the file and read its diff.
  *
  * <p>Ids and the names of values are stable. A sentence may change, at a price: consent to a finding without a kind
  * covers its text, so a run whose plan was approved before the upgrade asks again when it renews that plan.
@@ -23,7 +22,6 @@ import org.springframework.util.ClassUtils;
 class FindingSentencesTest {
 
     private static final Path APPROVED = Path.of("src/test/resources/approved/findings.txt");
-    private static final Path ACTUAL = Path.of("target/findings.txt");
 
     private static final List<FindingCode> CODES = allCodes();
 
@@ -47,9 +45,8 @@ class FindingSentencesTest {
     @Test
     void codesAndSentencesAreTheApprovedOnes() throws IOException {
         List<String> lines = CODES.stream().map(FindingSentencesTest::line).toList();
-        Files.write(ACTUAL, lines);
 
-        assertThat(ACTUAL).hasSameTextualContentAs(APPROVED);
+        Generated.assertCurrent(APPROVED, String.join("\n", lines) + "\n");
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.quiesce.runbooks.DryDeployment;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
+import io.quiesce.support.Generated;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** With {@code -Dproven.runbooks=write}, the list is written anew, provided that each runbook passes every rule. */
+/** Generates the list, provided that each runbook passes every rule. */
 class ProvenRunbooksTest {
 
     private static final Path LIST = Path.of("src/main/resources", ProvenRunbooks.RESOURCE);
@@ -32,13 +32,8 @@ class ProvenRunbooksTest {
                 .map(runbook -> ProvenRunbooks.digest(
                                 Shipped.submission(runbook.resources()).files()) + " " + runbook.id())
                 .toList();
-        if ("write".equals(System.getProperty("proven.runbooks"))) {
-            Files.write(LIST, lines);
-        }
 
-        assertThat(Files.readAllLines(LIST))
-                .as("run this test with -Dproven.runbooks=write")
-                .isEqualTo(lines);
+        Generated.assertCurrent(LIST, String.join("\n", lines) + "\n");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quiesce.steps.templates;
 
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepOrder;
+import io.quiesce.support.Generated;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +16,7 @@ final class Markdown {
     private Markdown() {}
 
     static String head(String title) {
-        return "# %s\n\n<!-- Written by `%s`; do not edit. -->\n\n".formatted(title, StepFiles.COMMAND);
+        return "# %s\n\n<!-- Written by `%s`; do not edit. -->\n\n".formatted(title, Generated.COMMAND);
     }
 
     static String tableHead(String... columns) {

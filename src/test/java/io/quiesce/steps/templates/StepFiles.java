@@ -1,6 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.support.Generated;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
  * would not be told. The outgoing version is kept for their diagrams.
  */
 final class StepFiles {
-
-    static final String COMMAND = "mvn test -Dtest=StepFilesTest -Dstep.files=write";
 
     private final Path root;
     private final PublishedTemplates published;
@@ -65,7 +64,7 @@ final class StepFiles {
         Map<Path, String> generated = generated();
         generated.forEach((file, text) -> {
             if (!text.equals(read(file))) {
-                faults.add("%s is out of date; run %s".formatted(root.relativize(file), COMMAND));
+                faults.add(Generated.outOfDate(root.relativize(file)));
             }
         });
         Set<Path> strangers = templateFiles();

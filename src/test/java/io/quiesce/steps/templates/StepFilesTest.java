@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.support.Generated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class StepFilesTest {
         StepFiles files = new StepFiles(
                 Path.of(""),
                 Templates.ALL.stream().<JsonNode>map(Template::tree).toList());
-        if ("write".equals(System.getProperty("step.files"))) {
+        if (Generated.isRequested()) {
             files.write();
         }
 
@@ -42,7 +43,7 @@ class StepFilesTest {
 
         assertThat(files.faults())
                 .containsExactly(
-                        "docs/reference/steps.md is out of date; run " + StepFiles.COMMAND,
+                        "docs/reference/steps.md is out of date; run .ci/regenerate",
                         ".camunda/element-templates/mine.json is not generated; delete it");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.api.Routes;
 import io.quiesce.core.basics.Json;
+import io.quiesce.support.Generated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,21 +15,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.ReflectionUtils;
 
-/** Holds {@code openapi.json} to the controllers. {@code -Dopenapi=write} writes it anew. */
+/** Holds {@code openapi.json} to the controllers. */
 class OpenApiTest {
 
     private static final Path FILE = Path.of("src/main/resources/io/quiesce/core/api/openapi.json");
 
     @Test
     void theFileIsWhatTheControllersSay() throws IOException {
-        String described = OpenApi.describe();
-        if ("write".equals(System.getProperty("openapi"))) {
-            Files.writeString(FILE, described);
-        }
-
-        assertThat(Files.readString(FILE))
-                .as("run mvn -Dtest=OpenApiTest -Dopenapi=write test")
-                .isEqualToNormalizingNewlines(described);
+        Generated.assertCurrent(FILE, OpenApi.describe());
     }
 
     @Test
