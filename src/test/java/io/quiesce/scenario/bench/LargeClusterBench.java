@@ -68,18 +68,14 @@ class LargeClusterBench {
         figures.put("nodes", (double) cluster.nodes());
         figures.put("virtual machines", (double) cluster.machines());
         figures.put("volumes", (double) cluster.volumes());
-        try (Forked engine = Forked.start(
-                own,
-                "engine",
-                List.of(),
-                List.of(SizedCluster.jar(own, List.of(cluster))),
-                List.of(
-                        "--server.port=0",
-                        "--spring.datasource.url=" + Forked.database(own),
-                        "--quiesce.lab-directory=" + own.resolve("lab"),
-                        "--quiesce.lab-pace=0.05"))) {
+        List<Path> definition = List.of(SizedCluster.jar(own, List.of(cluster)));
+        try (Forked engine = start(own, definition)) {
+            engine.awaitPort();
+        }
+        double data = dumpMiB(own);
+        try (Forked engine = start(own, definition)) {
             int port = engine.awaitPort();
-            double file = databaseMiB(own);
+            double file = fileMiB(own);
             Duration before = engine.onProcessor();
             long begun = System.nanoTime();
             Run run = shutDown(port, cluster.name());
@@ -88,10 +84,24 @@ class LargeClusterBench {
                     "processor time of the run, s",
                     engine.onProcessor().minus(before).toMillis() / 1e3);
             figures.put("most memory, MiB", (double) engine.mostResidentMiB());
-            figures.put("growth of the database, MiB", databaseMiB(own) - file);
+            figures.put("growth of H2's file, MiB", fileMiB(own) - file);
             openRecord(port, run, own, figures);
         }
+        figures.put("growth of the data, MiB", dumpMiB(own) - data);
         return figures;
+    }
+
+    private static Forked start(Path own, List<Path> definition) {
+        return Forked.start(
+                own,
+                "engine",
+                List.of(),
+                definition,
+                List.of(
+                        "--server.port=0",
+                        "--spring.datasource.url=" + Forked.database(own),
+                        "--quiesce.lab-directory=" + own.resolve("lab"),
+                        "--quiesce.lab-pace=0.05"));
     }
 
     private static Run shutDown(int port, String cluster) {
@@ -117,7 +127,14 @@ class LargeClusterBench {
         pages.seesNoError();
     }
 
-    private static double databaseMiB(Path folder) throws IOException {
+    /** The open file is mostly space that H2 has not yet used again. A dump has only the data. */
+    private static double dumpMiB(Path folder) throws IOException {
+        Path dump = folder.resolve("dump.sql");
+        Forked.jdbc(folder).sql("script to '%s'".formatted(dump)).query().listOfRows();
+        return Files.size(dump) / MIB;
+    }
+
+    private static double fileMiB(Path folder) throws IOException {
         return Files.size(folder.resolve("db.mv.db")) / MIB;
     }
 }
