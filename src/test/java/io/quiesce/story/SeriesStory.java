@@ -1,7 +1,5 @@
 package io.quiesce.story;
 
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.lease.ChildRuns;
 import io.quiesce.run.series.Series;
@@ -10,6 +8,8 @@ import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

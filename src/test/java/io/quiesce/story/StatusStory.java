@@ -1,6 +1,5 @@
 package io.quiesce.story;
 
-import io.quiesce.story.scripted.ScriptedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.automation.status.ClusterStatus;
@@ -9,6 +8,7 @@ import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.record.transcript.Cautions;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,12 @@
 package io.quiesce.story;
 
-import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.Quiesce;
+import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.context.ContextConfiguration;
 
 /**
  * The base of all stories: shipped runbooks with their real steps, on scripted hosts and in skipped time. All stories
@@ -36,13 +38,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         properties = {
             "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1",
             "server.address=127.0.0.1",
-            "quiesce.inventory=src/test/resources/story/inventory.yml",
             // for the lab's logins
             "quiesce.lab=true",
             "quiesce.reconcile-every=PT0.5S",
             // the heartbeat stops with the other timers, see Timeline
             "quiesce.work.take-over=1d"
         })
+@ContextConfiguration(initializers = StoryInventory.class)
 @Import({StoryWire.class, MovableClock.AsPrimaryBean.class})
 public abstract class Story<C extends ScriptedCluster> {
 
@@ -74,6 +76,9 @@ public abstract class Story<C extends ScriptedCluster> {
     @Autowired
     public JdbcClient jdbc;
 
+    @Autowired
+    public InventoryPoll poll;
+
     public C hosts;
     public Timeline time;
 
@@ -97,14 +102,23 @@ public abstract class Story<C extends ScriptedCluster> {
     void begin(ApplicationContext beans) {
         // the clock never goes back, or the rows of earlier stories would date from the future
         clock.putForward(Duration.ofSeconds(1));
+        saveInventory(inventory());
         time = new Timeline(beans);
         hosts = newHosts.apply(clock);
         beans.getBean(StoryWire.class).connect(hosts);
     }
 
+    /** The inventory with which each story of this class begins. */
+    public String inventory() {
+        return StoryInventory.USUAL;
+    }
+
+    public void saveInventory(String text) {
+        StoryInventory.save(text, poll);
+    }
+
     @AfterEach
     void end() {
-
         runtime.createProcessInstanceQuery()
                 .rootProcessInstances()
                 .list()

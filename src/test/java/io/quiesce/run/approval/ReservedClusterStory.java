@@ -3,28 +3,24 @@ package io.quiesce.run.approval;
 import static io.quiesce.run.reload.InventoryOnDisk.cluster;
 import static io.quiesce.run.reload.InventoryOnDisk.site;
 import static io.quiesce.run.reload.InventoryOnDisk.text;
-import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
-import java.nio.file.Path;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
-/** The base of the stories about the cluster hosts, which has a group for each right. They share one application. */
+/** The base of the stories about the cluster hosts, which has a group for each right. */
 abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
 
     static final String PLAN = "Task_ApprovePlan";
@@ -33,25 +29,16 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     /** Each group has the name of its key. */
     static final String RULES = "{ start: [start], answer: [answer], abort: [abort] }";
 
-    /** The stories rewrite it, and their classes may run in different JVMs at once. */
-    private static final Path FILE = Path.of(
-            "target/reserved-cluster-%d.yml".formatted(ProcessHandle.current().pid()));
-
     @Autowired
     IdentityService identities;
-
-    @Autowired
-    private InventoryPoll poll;
 
     ReservedClusterStory() {
         super(clock -> new ScriptedCluster("hosts", clock, "db-1", "db-2"));
     }
 
-    @DynamicPropertySource
-    static void inventory(DynamicPropertyRegistry properties) {
-        write(FILE, inventory(RULES));
-        properties.add("quiesce.inventory", FILE::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reserved;DB_CLOSE_DELAY=-1");
+    @Override
+    public String inventory() {
+        return inventory(RULES);
     }
 
     private static String inventory(String rules) {
@@ -62,24 +49,18 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     }
 
     @BeforeEach
+    @AfterEach
     void nothingIsHeldOrReported() {
-        setRules(RULES);
         List.of("cluster_hold", "approval_in_advance", "power_failure", "power_failure_run")
                 .forEach(table -> jdbc.sql("delete from " + table).update());
     }
 
     void setRules(String rules) {
-        save(inventory(rules));
+        saveInventory(inventory(rules));
     }
 
     void dropTheCluster() {
-        save(text(cluster("web", "hosts", "web-1:10103")));
-    }
-
-    private void save(String text) {
-        write(FILE, text);
-        poll.poll();
-        poll.poll();
+        saveInventory(text(cluster("web", "hosts", "web-1:10103")));
     }
 
     /** Returns the login of somebody who is in exactly these groups. */

@@ -3,9 +3,9 @@ package io.quiesce.run.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import io.quiesce.support.ProductClasses;
 import io.quiesce.access.WorkGroup;
 import io.quiesce.run.approval.RoleTable.Access;
+import io.quiesce.support.ProductClasses;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.quiesce.story.api;
 
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -26,6 +23,9 @@ import io.quiesce.core.api.RunbookEntry;
 import io.quiesce.core.api.StartRequest;
 import io.quiesce.core.basics.Json;
 import io.quiesce.scenario.Desk;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.quiesce.story.approval;
 
-import io.quiesce.story.Ups;
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.approval.Holds;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.Ups;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.quiesce.story.ceph;
 
-import io.quiesce.story.scripted.Copies;
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.steps.machines.HostCode;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Copies;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

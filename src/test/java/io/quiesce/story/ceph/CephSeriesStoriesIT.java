@@ -1,14 +1,14 @@
 package io.quiesce.story.ceph;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.steps.children.SeriesCode;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,5 @@
 package io.quiesce.story.ceph;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.StatusStory;
 import static io.quiesce.core.facts.ClusterState.Service.DEGRADED;
 import static io.quiesce.core.facts.ClusterState.Service.SERVES_DATA;
 import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
@@ -12,6 +9,9 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

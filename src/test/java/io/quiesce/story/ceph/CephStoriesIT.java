@@ -1,9 +1,5 @@
 package io.quiesce.story.ceph;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.gate.GateRefusal;
@@ -11,6 +7,10 @@ import io.quiesce.steps.machines.BmcCode;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,14 +1,14 @@
 package io.quiesce.story.ceph;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.StatusStory;
-import io.quiesce.story.scripted.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.automation.status.StatesDuringRuns;
 import io.quiesce.scenario.Desk;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;

@@ -1,20 +1,20 @@
 package io.quiesce.story.editing;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.EditedRunbook;
-import io.quiesce.story.Story;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.quiesce.story.editing;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedVxvm;
-import io.quiesce.story.EditedRunbook;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,5 @@
 package io.quiesce.story.editing;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.EditedRunbook;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
@@ -15,6 +10,11 @@ import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Clock;

@@ -1,8 +1,5 @@
 package io.quiesce.story.editing;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult;
@@ -12,6 +9,9 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.quiesce.story.hosts;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

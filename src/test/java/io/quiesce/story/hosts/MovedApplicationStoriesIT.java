@@ -1,16 +1,16 @@
 package io.quiesce.story.hosts;
 
-import io.quiesce.story.scripted.Copies;
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.StatusStory;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static io.quiesce.steps.support.StepFailureReason.MAY_RUN_ELSEWHERE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.steps.support.ApplicationCode;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Copies;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,10 +1,5 @@
 package io.quiesce.story.hosts;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
-import io.quiesce.story.EditedRunbook;
 import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +8,11 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

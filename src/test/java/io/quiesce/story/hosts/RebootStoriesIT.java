@@ -1,10 +1,5 @@
 package io.quiesce.story.hosts;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.EditedRunbook;
-import io.quiesce.story.Story;
 import static io.quiesce.steps.support.StepFailureReason.BOOT_NOT_FINISHED;
 import static io.quiesce.steps.support.StepFailureReason.CHECK_FAILED;
 import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
@@ -23,6 +18,11 @@ import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.machines.PatchCode;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.quiesce.story.hosts;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

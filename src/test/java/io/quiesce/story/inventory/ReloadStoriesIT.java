@@ -1,9 +1,5 @@
 package io.quiesce.story.inventory;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.SeriesStory;
-import io.quiesce.story.EditedRunbook;
 import static io.quiesce.run.reload.InventoryOnDisk.cluster;
 import static io.quiesce.run.reload.InventoryOnDisk.site;
 import static io.quiesce.run.reload.InventoryOnDisk.text;
@@ -15,32 +11,23 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.run.reload.InventoryInForce;
-import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryInventory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 /** The inventory file changes under a running server. */
-@DirtiesContext
 class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
 
     private static final String HOSTS = cluster("hosts", "hosts", "db-1:10101", "db-2:10102");
     private static final String WEB = cluster("web", "hosts", "web-1:10103");
-
-    @TempDir
-    static Path folder;
-
-    @Autowired
-    private InventoryPoll poll;
 
     @Autowired
     private Inventory inventory;
@@ -49,22 +36,13 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
         super(clock -> new ScriptedCluster("hosts", clock, "db-1", "db-2"));
     }
 
-    @DynamicPropertySource
-    static void inventory(DynamicPropertyRegistry properties) {
-        Path file = write(folder.resolve("inventory.yml"), text(HOSTS));
-        properties.add("quiesce.inventory", file::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:reload;DB_CLOSE_DELAY=-1");
-    }
-
-    @BeforeEach
-    void restoreTheFile() {
-        save(HOSTS);
+    @Override
+    public String inventory() {
+        return text(HOSTS);
     }
 
     private void save(String... parts) {
-        write(folder.resolve("inventory.yml"), text(parts));
-        poll.poll();
-        poll.poll();
+        saveInventory(text(parts));
     }
 
     private String page(String path) {
@@ -94,7 +72,7 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
             @Autowired WatchedInventory file, @Autowired InventoryInForce inForce) {
         // keeps the timer from deploying
         synchronized (poll) {
-            write(folder.resolve("inventory.yml"), text(HOSTS, WEB));
+            write(StoryInventory.FILE, text(HOSTS, WEB));
             file.poll();
             file.poll();
             inForce.catchUp();

@@ -2,10 +2,10 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import org.junit.jupiter.api.Test;
 
 /** The state of an Open vStorage environment. */

@@ -3,11 +3,11 @@ package io.quiesce.story.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.scripted.ScriptedServices;
-import io.quiesce.story.Story;
-import io.quiesce.story.StoryRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

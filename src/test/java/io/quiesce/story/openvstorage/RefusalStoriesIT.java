@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

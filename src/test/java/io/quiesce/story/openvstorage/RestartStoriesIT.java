@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.lease.ChildRun;
 import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

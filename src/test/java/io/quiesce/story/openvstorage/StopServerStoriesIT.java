@@ -3,10 +3,10 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,15 +1,15 @@
 package io.quiesce.story.patching;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.SeriesStory;
 import static io.quiesce.steps.openchanges.OpenChangeCode.PATCH_FAILED;
 import static io.quiesce.steps.support.StepFailureReason.PATCH_NOT_REPAIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.steps.StepTries;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,5 @@
 package io.quiesce.story.patching;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
-import io.quiesce.story.EditedRunbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +7,11 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Output;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

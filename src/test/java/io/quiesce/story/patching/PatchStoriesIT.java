@@ -1,14 +1,14 @@
 package io.quiesce.story.patching;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedCeph;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static io.quiesce.steps.support.StepFailureReason.STACK_PACKAGES_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.remote.hosts.PackageManager;
 import io.quiesce.steps.machines.PatchCode;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package io.quiesce.story.patching;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.SeriesStory;
 import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
 import static io.quiesce.steps.support.StepFailureReason.PATCH_KILLED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
@@ -11,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,11 +2,11 @@ package io.quiesce.story.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.FreePort;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,11 +2,11 @@ package io.quiesce.story.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

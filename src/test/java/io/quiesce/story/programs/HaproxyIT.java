@@ -2,8 +2,8 @@ package io.quiesce.story.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.story.SeriesStory;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

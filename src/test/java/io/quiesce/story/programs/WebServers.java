@@ -3,13 +3,13 @@ package io.quiesce.story.programs;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quiesce.support.FreePort;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,9 +1,5 @@
 package io.quiesce.story.series;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.StoryWire;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
@@ -12,6 +8,10 @@ import io.quiesce.core.command.Target;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.bench.Growth;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.StoryWire;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.quiesce.story.series;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.browser.Axe;
 import io.quiesce.scenario.browser.OurPages;
 import io.quiesce.scenario.browser.RealBrowser;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import io.quiesce.web.Queries;
 import io.quiesce.web.live.RunReader;
 import io.quiesce.web.overview.LongestWaits;

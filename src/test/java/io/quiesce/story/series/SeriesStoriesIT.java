@@ -1,11 +1,5 @@
 package io.quiesce.story.series;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
-import io.quiesce.story.EditedRunbook;
 import static io.quiesce.run.series.TurnState.FAILED;
 import static io.quiesce.run.series.TurnState.NOT_NEEDED;
 import static io.quiesce.run.series.TurnState.SKIPPED;
@@ -27,6 +21,12 @@ import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.steps.children.SeriesCode;
 import io.quiesce.steps.machines.HostCode;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.OffsetDateTime;

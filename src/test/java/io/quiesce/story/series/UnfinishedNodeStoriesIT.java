@@ -1,9 +1,5 @@
 package io.quiesce.story.series;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.SeriesStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +13,10 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.steps.children.SeriesCode;
 import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
+import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

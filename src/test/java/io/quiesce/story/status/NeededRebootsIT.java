@@ -1,14 +1,14 @@
 package io.quiesce.story.status;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.StatusStory;
-import io.quiesce.story.scripted.ScriptedCluster;
-import io.quiesce.story.scripted.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.DueReboots;
 import io.quiesce.scenario.Desk;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

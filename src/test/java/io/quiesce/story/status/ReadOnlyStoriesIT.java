@@ -1,9 +1,5 @@
 package io.quiesce.story.status;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.Story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -34,6 +30,10 @@ import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.scenario.Desk;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.search.ClusterHistory;

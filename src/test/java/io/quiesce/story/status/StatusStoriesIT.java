@@ -1,9 +1,5 @@
 package io.quiesce.story.status;
 
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.StatusStory;
-import io.quiesce.story.scripted.Fault;
 import static io.quiesce.core.facts.ClusterState.Service.DEGRADED;
 import static io.quiesce.core.facts.ClusterState.Service.SERVES_DATA;
 import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
@@ -30,6 +26,10 @@ import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.scenario.Desk;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;

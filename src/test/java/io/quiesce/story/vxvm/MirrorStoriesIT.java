@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

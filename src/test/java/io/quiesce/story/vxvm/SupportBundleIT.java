@@ -1,6 +1,5 @@
 package io.quiesce.story.vxvm;
 
-import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.app.cli.Session;
@@ -9,25 +8,18 @@ import io.quiesce.core.api.SupportBundle.BundledCommand;
 import io.quiesce.core.api.SupportBundle.BundledRun;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.SecretMask;
-import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.stacks.Replay;
-import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
-@DirtiesContext
 class SupportBundleIT extends Story<ScriptedVxvm> {
 
     private static final String ROUTE = "support-bundle.json";
@@ -38,37 +30,22 @@ class SupportBundleIT extends Story<ScriptedVxvm> {
     };
 
     @TempDir
-    static Path folder;
+    Path folder;
 
     @LocalServerPort
     private int port;
-
-    @Autowired
-    private InventoryPoll poll;
 
     SupportBundleIT() {
         super(ScriptedVxvm::new);
     }
 
-    @DynamicPropertySource
-    static void properties(DynamicPropertyRegistry properties) throws IOException {
-        Path file = write(folder.resolve("inventory.yml"), inventory());
-        properties.add("quiesce.inventory", file::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:bundles;DB_CLOSE_DELAY=-1");
-    }
-
     /** The hosts are scripted, so nothing connects to these addresses. */
-    private static String inventory() throws IOException {
-        return Files.readString(Path.of("src/test/resources/story/inventory.yml"))
+    @Override
+    public String inventory() {
+        return super.inventory()
                 .replaceFirst("127.0.0.1(\\s+port: 10114)", "oslo.zorg.acme$1")
                 .replaceFirst("127.0.0.1(\\s+port: 10115)", "10.9.8.7$1")
                 .replace("127.0.0.1:10214\", user: admin", "ilo-oslo:10214\", user: bmcboss");
-    }
-
-    private void save(String inventory) {
-        write(folder.resolve("inventory.yml"), inventory);
-        poll.poll();
-        poll.poll();
     }
 
     private StoryRun plan() {
@@ -128,7 +105,7 @@ class SupportBundleIT extends Story<ScriptedVxvm> {
     void masksTheNodesOfAClusterThatHasLeftTheInventory() throws IOException {
         StoryRun run = plan().approve();
         run.endsAt("End_NodeHasLeftCleanly");
-        save(inventory()
+        saveInventory(inventory()
                 .replaceFirst("(?s)- name: vx\n.*?(- name: web\n)", "$1")
                 .replaceAll(", vx\\b(?!-)", ""));
         try {
@@ -138,7 +115,7 @@ class SupportBundleIT extends Story<ScriptedVxvm> {
             assertThat(Json.write(bundle)).contains("anonhost1").doesNotContain("vb-1", "vb-2");
             assertThat(Replay.refusals(bundle)).isEmpty();
         } finally {
-            save(inventory());
+            saveInventory(inventory());
         }
     }
 

@@ -3,10 +3,10 @@ package io.quiesce.story.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

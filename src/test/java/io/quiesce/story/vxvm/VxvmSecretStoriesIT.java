@@ -1,73 +1,39 @@
 package io.quiesce.story.vxvm;
 
-import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
-import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.steps.machines.HostCode;
-import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 /** The stack's own steps send the inventory's lines for applications, and quote what hosts print. */
-@DirtiesContext
 class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String LEAVE = "vxvm-clean-leave";
     private static final Map<String, Object> NODE = Map.of("node", "vb-2");
     private static final String PRINTED = "zq-printed-back";
 
-    @TempDir
-    static Path folder;
-
-    @Autowired
-    private InventoryPoll poll;
-
     VxvmSecretStoriesIT() {
         super(ScriptedVxvm::new);
     }
 
-    @DynamicPropertySource
-    static void inventory(DynamicPropertyRegistry properties) throws IOException {
-        Path file = write(folder.resolve("inventory.yml"), shared());
-        properties.add("quiesce.inventory", file::toString);
-        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:secrets;DB_CLOSE_DELAY=-1");
-    }
-
-    private static String shared() throws IOException {
-        return Files.readString(Path.of("src/test/resources/story/inventory.yml"));
-    }
-
     @BeforeEach
-    void restoreTheFile() throws IOException {
-        save(shared());
+    void knowTheSecret() {
         SecretMask.KNOWN.add(PRINTED);
     }
 
-    private void save(String inventory) {
-        write(folder.resolve("inventory.yml"), inventory);
-        poll.poll();
-        poll.poll();
-    }
-
-    private void giveAMissingSecretTo(String line) throws IOException {
-        save(shared().replace(line, line + " $QUIESCE_SECRET_DB")
+    private void giveAMissingSecretTo(String line) {
+        saveInventory(inventory()
+                .replace(line, line + " $QUIESCE_SECRET_DB")
                 .replace("      stack: vxvm\n", "      stack: vxvm\n      secrets: { db: { file: none } }\n"));
     }
 
@@ -76,21 +42,21 @@ class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
     }
 
     @Test
-    void theSecretOfAHaltBlocksALeave() throws IOException {
+    void theSecretOfAHaltBlocksALeave() {
         giveAMissingSecretTo("batch stop");
 
         assertBlocked(LEAVE);
     }
 
     @Test
-    void theSecretOfAStartBlocksARebootBeforeAnythingIsHalted() throws IOException {
+    void theSecretOfAStartBlocksARebootBeforeAnythingIsHalted() {
         giveAMissingSecretTo("batch start");
 
         assertBlocked("vxvm-reboot-node");
     }
 
     @Test
-    void theSecretOfAStartBlocksTheRejoinAndNotTheLeave() throws IOException {
+    void theSecretOfAStartBlocksTheRejoinAndNotTheLeave() {
         giveAMissingSecretTo("batch start");
 
         start(LEAVE, NODE).approve().endsAt("End_NodeHasLeftCleanly");

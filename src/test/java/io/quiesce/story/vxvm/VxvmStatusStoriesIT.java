@@ -9,10 +9,10 @@ import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
