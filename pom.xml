@@ -12,7 +12,7 @@
 
   <groupId>io.quiesce</groupId>
   <artifactId>quiesce</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <name>Quiesce</name>
   <description>Runbook automation for clustered storage, drawn as BPMN.</description>
   <!-- without these, Quiesce would inherit Spring Boot's page, licence, authors and repository -->
@@ -47,6 +47,12 @@
     <test.jvm>-XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
     <enableAssertions>false</enableAssertions>
     <huge.pages/>
+    <!-- the output of each test class goes to a file, and io.quiesce.support.Progress says what happens -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
+    <enableOutErrElements>false</enableOutErrElements>
+    <failsafe.logs>target/failsafe-reports</failsafe.logs>
     <!-- Maven leaves the SBOM out when it is offline, and the notices are made from it -->
     <notices.skip>${settings.offline}</notices.skip>
     <java.version>17</java.version>
@@ -598,6 +604,9 @@
         <configuration>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <forkCount>2</forkCount>
+          <systemPropertyVariables>
+            <test.logs>target/surefire-reports</test.logs>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -612,6 +621,7 @@
           <!-- classes that share an application follow each other, and short ones come last, so that the forks end together -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
+            <test.logs>${failsafe.logs}</test.logs>
             <!-- only one lab at a time may use a directory; the whole text cannot be the placeholder, which would be empty then -->
             <labDirectory>target/lab-it-${surefire.forkNumber}</labDirectory>
             <!-- processes of their own are started from it -->
@@ -765,6 +775,9 @@
         <included.tags>simulation</included.tags>
         <excluded.tags/>
         <it.forks>2</it.forks>
+        <!-- the output is the result -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <failsafe.logs/>
         <!-- these JVMs live long enough to profit from the optimising compiler -->
         <argLine>"-Dsimulation.shared=target/simulation/${maven.build.timestamp}" ${test.jvm}</argLine>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
@@ -1112,7 +1125,7 @@
                     <data>
                       <type>directory</type>
                       <src>${project.basedir}</src>
-                      <includes>README.md,CHANGELOG.md,docs/**,inventory/*,processes/README.md,src/notices/ADVISORIES.md,src/operaton/README.md,src/lab/README.md,src/test/resources/safety.md,src/main/java/**/ASSUMPTIONS.md</includes>
+                      <includes>README.md,CHANGELOG.md,CONTRIBUTING.md,docs/**,inventory/*,processes/README.md,src/notices/ADVISORIES.md,src/operaton/README.md,src/lab/README.md,src/test/resources/safety.md,src/main/java/**/ASSUMPTIONS.md</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/quiesce</prefix>
@@ -1130,6 +1143,9 @@
     <profile>
       <id>bench</id>
       <properties>
+        <!-- the output is the result -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <failsafe.logs/>
         <!-- what is measured is compiled as in production -->
         <argLine>-Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
       </properties>
