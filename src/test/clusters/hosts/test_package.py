@@ -68,6 +68,7 @@ class Package(ClusterTest):
         journal = self.host.run("journalctl --sync; journalctl --unit quiesce")
         self.assertIn("/var/lib/quiesce/new-password", journal)
         self.assertNotIn(quiesce.admin.secret, journal)
+        self.scan_host_keys()
 
         self.upgrade_to_a_higher_version()
         assert_logs_in(quiesce)
@@ -103,6 +104,18 @@ class Package(ClusterTest):
         succeed(self.host, "grep -q 'HeroDevs NES License' /usr/share/doc/quiesce/THIRD-PARTY-NOTICES.txt")
         succeed(self.host, "grep -q CycloneDX /usr/share/doc/quiesce/sbom.cdx.json")
         succeed(self.host, "test -s \"$(grep -o '/usr/share/.*' /etc/quiesce/application.yml)\"")
+
+    def scan_host_keys(self) -> None:
+        """The scan asks only on a terminal, which script provides."""
+        known_hosts = "/var/lib/quiesce/.ssh/known_hosts"
+        block, = (each for each in manual_commands("install.md", "Debian package") if "keyscan" in each)
+        self.host.disk.write("/tmp/scan.sh", block)
+        self.host.run(f"rm {known_hosts}")
+
+        output = succeed(self.host, "echo yes | script --quiet --return --command 'runuser -u opsadm -- sh -e scan.sh' /dev/null")
+
+        self.assertIn("Keys added: 1.", output)
+        self.assertIn(self.cluster.known_hosts().split()[2], self.host.disk.read(known_hosts))
 
     def upgrade_to_a_higher_version(self) -> None:
         self.host.run("""
