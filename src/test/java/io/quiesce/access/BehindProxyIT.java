@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.FreePort;
-import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

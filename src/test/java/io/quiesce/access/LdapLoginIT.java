@@ -6,10 +6,10 @@ import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.access.ldap.TestDirectory;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.support.Part;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

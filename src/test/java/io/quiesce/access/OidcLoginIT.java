@@ -5,12 +5,12 @@ import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
 import static io.quiesce.access.oidc.MockProvider.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.access.oidc.MockProvider;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;
+import io.quiesce.support.Part;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.RecordedDecision;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package io.quiesce.architecture;
 
-import io.quiesce.support.ProductClasses;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNTHETIC;
@@ -15,6 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.quiesce.core.command.Command;
 import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.support.ProductClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.quiesce.architecture;
 
-import io.quiesce.support.Part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.scenario.openvstorage.OneShutdownIT;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

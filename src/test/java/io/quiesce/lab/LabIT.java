@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.lab.state.Journal;
 import io.quiesce.lab.state.KeyFiles;
 import io.quiesce.lab.state.StateFile;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

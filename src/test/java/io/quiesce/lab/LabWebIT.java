@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.lab.state.RedfishClient;
 import io.quiesce.lab.state.StateFile;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

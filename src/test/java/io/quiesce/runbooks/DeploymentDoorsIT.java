@@ -4,10 +4,10 @@ import static io.quiesce.runbooks.folder.Xml.flows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.runbooks.rules.LargeDeployments;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

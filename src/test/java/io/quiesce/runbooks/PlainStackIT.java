@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.runbooks.folder.Shipped;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static io.quiesce.runbooks.folder.Xml.parameters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Runs;
-import io.quiesce.runbooks.folder.Xml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

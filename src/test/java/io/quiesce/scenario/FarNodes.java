@@ -1,9 +1,9 @@
 package io.quiesce.scenario;
 
-import io.quiesce.support.Stacks;
-import io.quiesce.support.wire.Wire;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.support.Stacks;
+import io.quiesce.support.wire.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

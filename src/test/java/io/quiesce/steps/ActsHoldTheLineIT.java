@@ -6,8 +6,6 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
@@ -22,6 +20,8 @@ import io.quiesce.run.step.FailureAssert;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.quiesce.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.support.Part;
 import io.quiesce.web.overview.Overview;
 import io.quiesce.web.search.ClusterHistory;
 import java.net.URI;

@@ -3,7 +3,6 @@ package io.quiesce.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.InEngine;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.run.plan.PlanRow;
@@ -11,6 +10,7 @@ import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredView;
+import io.quiesce.support.InEngine;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

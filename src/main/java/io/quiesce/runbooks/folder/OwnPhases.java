@@ -40,9 +40,8 @@ final class OwnPhases {
     /** @param diagrams the XML of each diagram, by file name */
     static Map<String, String> calledIn(Map<String, String> diagrams) {
         Map<String, String> edited = new TreeMap<>(diagrams);
-        edited.replaceAll((file, xml) -> phasesShownIn(xml)
-                .filter(phase -> isOwn(phase, diagrams))
-                .reduce(xml, OwnPhases::calling));
+        edited.replaceAll((file, xml) ->
+                phasesShownIn(xml).filter(phase -> isOwn(phase, diagrams)).reduce(xml, OwnPhases::calling));
         return edited;
     }
 
@@ -73,10 +72,9 @@ final class OwnPhases {
         List<CallActivity> parts = all(model, CallActivity.class)
                 .filter(call -> ExtensionProperty.filled(call, PART_OF).equals(Optional.of(phase)))
                 .toList();
-        CallActivity kept = Collections.max(
-                parts,
-                Comparator.comparing(
-                        call -> Diagram.extensions(call, CamundaIn.class).count()));
+        CallActivity kept =
+                Collections.max(parts, Comparator.comparing(call -> Diagram.extensions(call, CamundaIn.class)
+                        .count()));
         List<CallActivity> others =
                 parts.stream().filter(call -> !call.equals(kept)).toList();
         if (others.stream().anyMatch(OwnPhases::branches)) {

@@ -107,7 +107,8 @@ final class RenewOldPlan implements Step {
         }
         PlanSurvey survey = surveys.surveyOf(plan).orElse(null);
         if (survey == null) {
-            context.note("The plan is old. It was made by an earlier release, and its pre-flight checks are not repeated.");
+            context.note(
+                    "The plan is old. It was made by an earlier release, and its pre-flight checks are not repeated.");
             return Outcome.done();
         }
         if (!(survey instanceof ComposedSurvey begun && begun.isUnderWay(context))) {

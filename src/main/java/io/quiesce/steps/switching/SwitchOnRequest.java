@@ -88,8 +88,7 @@ public final class SwitchOnRequest {
             return new SwitchOnProgress(false, "its BMC could not be asked: " + notSent.why());
         }
         if (switched instanceof Switched.Unclear unclear) {
-            return new SwitchOnProgress(
-                    true, "whether its BMC heard the request is not known: " + unclear.why());
+            return new SwitchOnProgress(true, "whether its BMC heard the request is not known: " + unclear.why());
         }
         return new SwitchOnProgress(true, "its BMC was asked to switch it on");
     }

@@ -4,9 +4,9 @@ import static io.quiesce.access.ldap.TestDirectory.BASE;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;

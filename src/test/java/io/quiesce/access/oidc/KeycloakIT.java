@@ -3,13 +3,13 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.FreePort;
-import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.core.api.Routes;
 import io.quiesce.runbooks.TestDiagrams;
 import io.quiesce.scenario.browser.Axe;
 import io.quiesce.scenario.browser.RealBrowser;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,8 +3,8 @@ package io.quiesce.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.support.Stacks;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,6 +1,5 @@
 package io.quiesce.app.start;
 
-import io.quiesce.support.InEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
@@ -9,6 +8,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.Switched;
+import io.quiesce.support.InEngine;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

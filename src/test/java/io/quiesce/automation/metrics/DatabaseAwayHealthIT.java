@@ -4,9 +4,9 @@ import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

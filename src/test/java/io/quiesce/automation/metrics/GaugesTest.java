@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.support.Stacks;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package io.quiesce.automation.silences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -2,7 +2,6 @@ package io.quiesce.inventory.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -18,6 +17,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,8 @@ package io.quiesce.inventory.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

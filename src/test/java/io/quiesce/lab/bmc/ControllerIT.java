@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.support.Part;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabNode;
 import io.quiesce.lab.LabOptions;
 import io.quiesce.lab.state.RedfishClient;
 import io.quiesce.lab.state.RedfishClient.Answer;
 import io.quiesce.lab.state.StateFile;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

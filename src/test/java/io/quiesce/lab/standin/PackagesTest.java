@@ -2,11 +2,11 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.remote.hosts.RebootNeed;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

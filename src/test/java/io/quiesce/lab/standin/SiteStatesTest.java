@@ -2,7 +2,6 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
@@ -15,6 +14,7 @@ import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

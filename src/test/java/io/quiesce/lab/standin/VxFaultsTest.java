@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
@@ -13,6 +12,7 @@ import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.Layout;
 import io.quiesce.stacks.vxvm.volumes.Plex;
 import io.quiesce.stacks.vxvm.volumes.PlexRecords;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

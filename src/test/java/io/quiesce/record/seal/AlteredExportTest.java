@@ -2,10 +2,10 @@ package io.quiesce.record.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.record.seal.Alterations.Altered;
 import io.quiesce.record.seal.Auditor.Verdict;
 import io.quiesce.record.transcript.TestRows;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.quiesce.record.seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.record.transcript.TestRows;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

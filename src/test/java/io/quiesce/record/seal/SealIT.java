@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Part;
 import io.quiesce.record.seal.SealState.Verdict;
 import io.quiesce.record.transcript.TestRows;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.web.TidyUpRuns;
 import io.quiesce.web.WithPages;
 import java.io.IOException;

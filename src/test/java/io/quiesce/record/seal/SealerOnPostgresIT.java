@@ -1,8 +1,8 @@
 package io.quiesce.record.seal;
 
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.support.Part;
 import io.quiesce.support.Postgres;
-import io.quiesce.record.transcript.TestRows;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -3,13 +3,13 @@ package io.quiesce.record.transcript;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.BugReports.BugReportSummary;
 import io.quiesce.record.transcript.SentCommands.Sent;
+import io.quiesce.support.InEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

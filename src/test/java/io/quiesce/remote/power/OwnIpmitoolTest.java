@@ -84,8 +84,7 @@ class OwnIpmitoolTest {
     void aWrongPasswordIsARefusal() {
         assertThat(whyRefused(new Power(runner("wr0ng")).on(N1)))
                 .contains(
-                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there",
-                        "likelier")
+                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there", "likelier")
                 .doesNotContain("wr0ng");
     }
 

@@ -52,8 +52,8 @@ class PowerTest {
     @Test
     void takesNoOtherWordForAState() {
         assertThat(saying("accepted\n"))
-                .isEqualTo(new PowerUnknown(
-                        "the BMC said 'accepted', expected on or off or powering-on or powering-off"));
+                .isEqualTo(
+                        new PowerUnknown("the BMC said 'accepted', expected on or off or powering-on or powering-off"));
         assertThat(saying("")).isInstanceOf(PowerUnknown.class);
         assertThat(saying("OFF\n")).isInstanceOf(PowerUnknown.class);
     }
@@ -99,8 +99,7 @@ class PowerTest {
         assertThat(power.forceOff(N1)).isEqualTo(new Unclear("the controller did not answer"));
 
         nodes.when("power force-off").prints("off\n");
-        assertThat(power.forceOff(N1))
-                .isEqualTo(new Unclear("the BMC said 'off', expected accepted or sent"));
+        assertThat(power.forceOff(N1)).isEqualTo(new Unclear("the BMC said 'off', expected accepted or sent"));
     }
 
     @Test

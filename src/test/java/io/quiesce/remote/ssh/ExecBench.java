@@ -2,7 +2,6 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -12,6 +11,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

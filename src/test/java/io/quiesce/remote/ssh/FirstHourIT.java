@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.FreePort;
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.manual.Page;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Part;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

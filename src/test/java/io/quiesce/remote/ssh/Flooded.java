@@ -1,6 +1,5 @@
 package io.quiesce.remote.ssh;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -11,6 +10,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.support.Stacks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

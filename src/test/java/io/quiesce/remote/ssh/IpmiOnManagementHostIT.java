@@ -84,11 +84,8 @@ class IpmiOnManagementHostIT {
     @Test
     void aWrongPasswordIsARefusal() {
         assertThat(new Power(runner("wr0ng", management.port())).on(N1))
-                .isInstanceOfSatisfying(
-                        Switched.SwitchRefused.class,
-                        it -> assertThat(it.why())
-                                .contains(
-                                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
+                .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
+                        .contains("the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
+import io.quiesce.support.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

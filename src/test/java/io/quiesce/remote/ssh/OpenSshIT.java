@@ -3,8 +3,6 @@ package io.quiesce.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.quiesce.support.Part;
-import io.quiesce.support.wire.Wire;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
@@ -18,6 +16,8 @@ import io.quiesce.core.command.RealNodeContract;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.ssh.SshSettings.PhaseTimeouts;
+import io.quiesce.support.Part;
+import io.quiesce.support.wire.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,7 +4,6 @@ import static io.quiesce.remote.ssh.OpenSshTools.publicHalf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -18,6 +17,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.yaml.InventoryFolder;
 import io.quiesce.remote.ssh.auth.HostKeyScan;
 import io.quiesce.remote.ssh.auth.KeyFault;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

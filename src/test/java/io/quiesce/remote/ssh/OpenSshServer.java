@@ -3,10 +3,10 @@ package io.quiesce.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.FreePort;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.support.FreePort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

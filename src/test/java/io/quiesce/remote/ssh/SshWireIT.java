@@ -2,8 +2,6 @@ package io.quiesce.remote.ssh;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.wire.Wire;
-import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
@@ -11,6 +9,8 @@ import io.quiesce.core.command.WireContract;
 import io.quiesce.remote.ssh.SshServerFixture.Moment;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.remote.ssh.SshSettings.PhaseTimeouts;
+import io.quiesce.support.wire.Wire;
+import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.quiesce.run.execution;
 
-import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.run.execution.Diagrams.step;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quiesce.support.InEngine;
 import io.quiesce.run.step.EngineWithToldSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.support.InEngine;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

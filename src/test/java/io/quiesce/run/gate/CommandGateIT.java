@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner;
@@ -25,6 +24,7 @@ import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.drawn.RunCommand;
 import io.quiesce.steps.planning.DrawnRuns;
+import io.quiesce.support.InEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -7,13 +7,13 @@ import static io.quiesce.run.reload.InventoryOnDisk.text;
 import static io.quiesce.run.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.RunInventories;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,15 @@
 package io.quiesce.run.step;
 
-import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static io.quiesce.record.transcript.TestRows.number;
 import static io.quiesce.record.transcript.TestRows.text;
 import static io.quiesce.record.transcript.TestRows.texts;
 import static io.quiesce.run.execution.Diagrams.step;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.ScriptedCommandRunner;
@@ -21,6 +20,7 @@ import io.quiesce.run.execution.Work;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.LeaseHeld;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.support.InEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

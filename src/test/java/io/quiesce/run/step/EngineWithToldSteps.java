@@ -1,7 +1,7 @@
 package io.quiesce.run.step;
 
-import io.quiesce.support.Runs;
 import io.quiesce.run.execution.Diagrams;
+import io.quiesce.support.Runs;
 import org.camunda.bpm.engine.RuntimeService;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -3,8 +3,8 @@ package io.quiesce.run.step;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
-import io.quiesce.support.ProductClasses;
 import io.quiesce.core.command.FanOut;
+import io.quiesce.support.ProductClasses;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 

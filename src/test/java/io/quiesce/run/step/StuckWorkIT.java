@@ -1,14 +1,14 @@
 package io.quiesce.run.step;
 
-import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.text;
 import static io.quiesce.run.execution.Diagrams.step;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.run.execution.Work;
+import io.quiesce.support.InEngine;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

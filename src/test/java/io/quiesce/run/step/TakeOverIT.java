@@ -1,16 +1,15 @@
 package io.quiesce.run.step;
 
-import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static io.quiesce.record.transcript.TestRows.number;
 import static io.quiesce.record.transcript.TestRows.text;
 import static io.quiesce.record.transcript.TestRows.texts;
 import static io.quiesce.run.execution.Diagrams.step;
+import static io.quiesce.support.Runs.PATIENCE;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Named;
@@ -29,6 +28,7 @@ import io.quiesce.run.lease.Controllers;
 import io.quiesce.run.lease.NodeMachine;
 import io.quiesce.run.lease.NodeMachines;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.support.InEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

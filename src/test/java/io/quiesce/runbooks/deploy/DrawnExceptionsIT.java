@@ -2,10 +2,10 @@ package io.quiesce.runbooks.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.Sketch;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

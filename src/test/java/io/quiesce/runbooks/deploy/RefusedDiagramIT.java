@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.support.InEngine;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.Shipped;
@@ -14,6 +13,7 @@ import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
+import io.quiesce.support.InEngine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

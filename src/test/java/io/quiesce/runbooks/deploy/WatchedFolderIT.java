@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.TemplateRunbook;
@@ -14,6 +12,8 @@ import io.quiesce.runbooks.folder.FolderRefusal;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

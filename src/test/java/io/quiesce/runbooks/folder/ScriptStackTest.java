@@ -3,7 +3,6 @@ package io.quiesce.runbooks.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
@@ -13,6 +12,7 @@ import io.quiesce.runbooks.DryDeployment;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.steps.lifecycle.KnownRunbooks;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

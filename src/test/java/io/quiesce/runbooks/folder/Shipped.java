@@ -2,7 +2,6 @@ package io.quiesce.runbooks.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileKind;
@@ -11,6 +10,7 @@ import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;
+import io.quiesce.support.Stacks;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

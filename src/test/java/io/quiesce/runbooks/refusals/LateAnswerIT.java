@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;

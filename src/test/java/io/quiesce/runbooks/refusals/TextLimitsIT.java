@@ -2,9 +2,9 @@ package io.quiesce.runbooks.refusals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.runbooks.EngineRest;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Runs;
-import io.quiesce.runbooks.EngineRest;
 import java.io.IOException;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RuntimeService;

@@ -2,12 +2,12 @@ package io.quiesce.runbooks.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.StartConditions;
+import io.quiesce.support.Stacks;
 import java.nio.file.Path;
 import java.util.Map;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;

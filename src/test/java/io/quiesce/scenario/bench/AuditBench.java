@@ -2,9 +2,9 @@ package io.quiesce.scenario.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Postgres;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,9 +2,9 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.scenario.Desk;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
-import io.quiesce.scenario.Desk;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;

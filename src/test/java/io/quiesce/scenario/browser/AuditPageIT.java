@@ -3,14 +3,14 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
-import io.quiesce.support.Postgres;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Part;
+import io.quiesce.support.Postgres;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;

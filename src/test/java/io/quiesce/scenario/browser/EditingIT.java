@@ -3,11 +3,11 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.core.command.ScriptDelivery;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
 import io.quiesce.steps.support.ApplicationCode;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.engines.Forked;
 import io.quiesce.scenario.engines.LeftBehind;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;

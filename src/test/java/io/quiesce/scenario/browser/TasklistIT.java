@@ -3,14 +3,14 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
-import io.quiesce.support.wire.Wire;
-import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.support.Part;
+import io.quiesce.support.wire.Wire;
+import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Map;

@@ -3,8 +3,6 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
-import io.quiesce.support.Stacks;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.remote.ssh.SshCommandRunner;
@@ -17,6 +15,8 @@ import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.scenario.Stubborn;
 import io.quiesce.scenario.engines.Forked;
 import io.quiesce.scenario.engines.SharedDatabase;
+import io.quiesce.support.Part;
+import io.quiesce.support.Stacks;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

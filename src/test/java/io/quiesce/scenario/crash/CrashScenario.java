@@ -1,13 +1,13 @@
 package io.quiesce.scenario.crash;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.crash.Journey.Answer;
 import io.quiesce.scenario.crash.Journey.Route;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Postgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

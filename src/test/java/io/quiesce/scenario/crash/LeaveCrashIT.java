@@ -3,12 +3,12 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

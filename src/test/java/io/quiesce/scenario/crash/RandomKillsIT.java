@@ -2,11 +2,11 @@ package io.quiesce.scenario.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.crash.CrashScenario.Plan;
 import io.quiesce.scenario.crash.CrashScenario.Result;
 import io.quiesce.scenario.crash.CrashScenario.Store;
 import io.quiesce.scenario.crash.Journey.Route;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Output;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Promised;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Duration;

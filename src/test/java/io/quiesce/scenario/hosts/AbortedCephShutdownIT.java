@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Screen;
 import io.quiesce.app.cli.Session;
 import io.quiesce.app.cli.Terminal;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

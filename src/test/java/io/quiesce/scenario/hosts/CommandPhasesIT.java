@@ -3,8 +3,8 @@ package io.quiesce.scenario.hosts;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

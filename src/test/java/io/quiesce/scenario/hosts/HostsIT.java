@@ -3,13 +3,13 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.support.ApplicationCode;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,11 +3,11 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

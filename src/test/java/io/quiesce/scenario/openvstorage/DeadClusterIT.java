@@ -3,14 +3,14 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
-import io.quiesce.support.wire.Wire;
-import io.quiesce.support.wire.Wire.Trouble;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.FurtherNodes;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Part;
+import io.quiesce.support.wire.Wire;
+import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.browser.Axe;
 import io.quiesce.scenario.browser.OurPages;
 import io.quiesce.scenario.browser.RealBrowser;
 import io.quiesce.scenario.browser.SharedRunIT;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

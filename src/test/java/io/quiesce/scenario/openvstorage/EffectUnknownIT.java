@@ -3,10 +3,10 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.vxvm.VxScenarioIT;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

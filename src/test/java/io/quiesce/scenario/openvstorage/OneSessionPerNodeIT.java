@@ -2,8 +2,6 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
-import io.quiesce.support.Stacks;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
@@ -22,6 +20,8 @@ import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
+import io.quiesce.support.Part;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.FanOut;
@@ -26,6 +25,7 @@ import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

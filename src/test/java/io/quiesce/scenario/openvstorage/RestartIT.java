@@ -2,9 +2,9 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.support.Part;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -3,13 +3,13 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.core.command.Target;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

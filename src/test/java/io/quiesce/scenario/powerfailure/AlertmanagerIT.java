@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
-import io.quiesce.support.Runs;
 import io.quiesce.scenario.RealAlertmanager;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
+import io.quiesce.support.Part;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

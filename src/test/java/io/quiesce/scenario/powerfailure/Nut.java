@@ -3,10 +3,10 @@ package io.quiesce.scenario.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.FreePort;
-import io.quiesce.support.Runs;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Unpacked;
+import io.quiesce.support.FreePort;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

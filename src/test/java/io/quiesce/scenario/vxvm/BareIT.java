@@ -4,13 +4,13 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUS
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

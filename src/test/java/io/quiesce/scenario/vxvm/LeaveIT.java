@@ -3,13 +3,13 @@ package io.quiesce.scenario.vxvm;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,11 +3,11 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.core.basics.Json;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.quiesce.scenario.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

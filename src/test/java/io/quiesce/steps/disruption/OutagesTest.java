@@ -2,7 +2,6 @@ package io.quiesce.steps.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.lease.Lease;
@@ -11,6 +10,7 @@ import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.support.Stacks;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

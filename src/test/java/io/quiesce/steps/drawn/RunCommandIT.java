@@ -6,8 +6,6 @@ import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -23,6 +21,8 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.quiesce.steps.drawn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.InEngine;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.planning.DrawnRuns;
+import io.quiesce.support.InEngine;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.ExportedInput;
 import java.util.List;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.basics.Json;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
@@ -18,6 +16,8 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -4,8 +4,6 @@ import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.lease.Lease;
@@ -13,6 +11,8 @@ import io.quiesce.run.lease.Leases;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -166,9 +166,8 @@ class OwnControllersTest {
 
         assertThat(notToCut(E1))
                 .containsOnlyKeys(E1)
-                .containsValue(
-                        "nothing proves yet that the BMC at https://bmc-e1 is its own. Cut the power of e1 by"
-                                + " hand, and retry");
+                .containsValue("nothing proves yet that the BMC at https://bmc-e1 is its own. Cut the power of e1 by"
+                        + " hand, and retry");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.quiesce.steps.planning;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
@@ -12,6 +11,7 @@ import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.Drawing;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

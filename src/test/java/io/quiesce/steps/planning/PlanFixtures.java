@@ -1,6 +1,5 @@
 package io.quiesce.steps.planning;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAct;
 import io.quiesce.core.facts.Surveyed;
@@ -21,6 +20,7 @@ import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.support.Stacks;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;

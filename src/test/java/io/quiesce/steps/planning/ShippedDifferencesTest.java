@@ -4,7 +4,6 @@ import static io.quiesce.core.facts.Finding.informs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.support.Stacks;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Cluster;
@@ -19,6 +18,7 @@ import io.quiesce.steps.Drawing;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.survey.DrawnPlanner;
 import io.quiesce.steps.survey.SurveyedDiagram;
+import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

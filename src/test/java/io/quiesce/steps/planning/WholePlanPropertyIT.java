@@ -2,7 +2,6 @@ package io.quiesce.steps.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
@@ -10,6 +9,7 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.RowStatus;
 import io.quiesce.steps.Drawing;
+import io.quiesce.support.InEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,8 +2,6 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
@@ -18,6 +16,8 @@ import io.quiesce.run.lease.SeenMachine;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.quiesce.web.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.support.InEngine;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptCall;
@@ -15,6 +14,7 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
+import io.quiesce.support.InEngine;
 import io.quiesce.web.TidyUpRuns;
 import io.quiesce.web.WithPages;
 import java.io.IOException;

@@ -4,14 +4,14 @@ import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import io.quiesce.web.WithPages;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;

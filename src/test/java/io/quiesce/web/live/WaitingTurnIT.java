@@ -4,13 +4,13 @@ import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.execution.engines.WorkSettings;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -6,8 +6,8 @@ import static io.quiesce.core.api.RunStatus.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Terminal;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

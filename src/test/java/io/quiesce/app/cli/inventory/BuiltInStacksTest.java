@@ -2,8 +2,8 @@ package io.quiesce.app.cli.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.ProductClasses;
 import io.quiesce.steps.support.StackSupport;
+import io.quiesce.support.ProductClasses;
 import java.lang.reflect.Constructor;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.quiesce.app.cli.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.app.cli.Session;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.quiesce.app.cli.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.support.Part;
 import io.quiesce.manual.Page;
+import io.quiesce.support.Part;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

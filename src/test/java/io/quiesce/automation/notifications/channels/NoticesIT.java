@@ -1,15 +1,13 @@
 package io.quiesce.automation.notifications.channels;
 
-import static io.quiesce.support.Runs.PATIENCE;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static io.quiesce.record.transcript.TestRows.number;
 import static io.quiesce.record.transcript.TestRows.texts;
+import static io.quiesce.support.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.InEngine;
-import io.quiesce.support.Runs;
 import io.quiesce.automation.notifications.channels.MailServer.Mail;
 import io.quiesce.core.basics.Json;
 import io.quiesce.run.execution.Diagrams;
@@ -18,6 +16,8 @@ import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
