@@ -4,11 +4,11 @@ import static io.quiesce.scenario.ScenarioIT.SHUTDOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import io.quiesce.support.wire.Wire;
 import io.quiesce.support.wire.Wire.Trouble;
-import io.quiesce.scenario.Desk;
-import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

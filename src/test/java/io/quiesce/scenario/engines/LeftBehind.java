@@ -28,6 +28,12 @@ public final class LeftBehind {
     /** The archive of commit 78f94f8c. */
     public static final String FORMAT_3 = "/previous-release/left-behind-3.zip";
 
+    /** The archive of commit 50d40eef. */
+    public static final String FORMAT_4 = "/previous-release/left-behind-4.zip";
+
+    /** Another archive of commit 50d40eef, with open changes and with runs that wait for their time. */
+    public static final String FORMAT_4_OPEN = "/previous-release/left-behind-4-open.zip";
+
     public static final String DATABASE = "db.mv.db";
 
     private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");

@@ -7,37 +7,60 @@ import static io.quiesce.scenario.engines.Upgrade.OVS;
 import static io.quiesce.scenario.engines.Upgrade.SYSTEMD;
 import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link RunsInFlight}. Runs
- * only on request; the README beside the archive says how.
- */
+/** Starts runs on a packaged release, and archives what they leave. Runs only on request; the README beside the archives says how. */
 final class LeftBehindMaker {
 
     @TempDir
     Path directory;
 
     @Test
-    void keepsWhatTheReleaseLeavesBehind() throws IOException, SQLException {
+    void keepsRunsInFlight() throws IOException, SQLException {
+        keep(LeftBehind.FORMAT_4, (labPort, port) -> {
+            startRuns(labPort, port);
+            Path list = resource(LeftBehind.FORMAT_4.replace(".zip", "-runs.json"));
+            Files.writeString(list, Upgrade.listRuns(port).toPrettyString() + "\n");
+        });
+    }
+
+    @Test
+    void keepsOpenChangesAndRunsThatWaitForTheirTime() throws IOException, SQLException {
+        keep(LeftBehind.FORMAT_4_OPEN, (labPort, port) -> leaveChangesOpen(port));
+    }
+
+    private interface Work {
+        void on(int labPort, int port) throws IOException;
+    }
+
+    private static Path resource(String name) {
+        return Path.of("src/test/resources" + name);
+    }
+
+    private void keep(String archive, Work work) throws IOException, SQLException {
         Path jar = Path.of(System.getProperty("release")).toAbsolutePath();
         try (Forked lab = Forked.jar(
                 jar, directory, "lab", List.of("lab", "--directory=lab", "--port=0", "--pace=" + Upgrade.PACE))) {
             int labPort = lab.awaitPort();
             try (Forked engine = Forked.jar(jar, directory, "engine", Upgrade.engineArguments(directory))) {
-                startRuns(labPort, engine.awaitPort());
+                work.on(labPort, engine.awaitPort());
             }
         }
         String url = "jdbc:h2:file:" + directory.resolve("db");
@@ -45,7 +68,28 @@ final class LeftBehindMaker {
                 Statement statement = connection.createStatement()) {
             statement.execute("shutdown compact");
         }
-        LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.FORMAT_3));
+        LeftBehind.keep(directory, resource(archive));
+    }
+
+    private static void leaveChangesOpen(int port) {
+        List<Run> runs = List.of(
+                start(port, "hosts-shutdown", HOSTS, Map.of()),
+                start(port, "ceph-stop-host", CEPH, Map.of("node", "ce-4")),
+                start(port, "vxvm-clean-leave", BARE, Map.of("node", "vb-2")));
+        runs.forEach(Run::approve);
+        assertThat(runs).map(Run::end).containsExactly("End_HostsAreOff", "End_HostIsOff", "End_NodeHasLeftCleanly");
+
+        Instant soon = Instant.now().plusSeconds(120);
+        Map<String, Object> later = Map.of("notBefore", soon.toString());
+        List<Run> waiting =
+                List.of(start(port, "hosts-restart", HOSTS, later), start(port, "open-vstorage-shutdown", OVS, later));
+        waiting.forEach(Run::approve);
+        waiting.forEach(run -> await().atMost(Duration.ofMinutes(1)).until(() -> new Desk(port, "admin")
+                .get("/runs/" + run.id() + "/live")
+                .body()
+                .toString()
+                .contains("approved, and starts at")));
+        assertThat(Instant.now()).isBefore(soon);
     }
 
     /** One run for each way to end. */

@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.support.Part;
 import io.quiesce.automation.notifications.channels.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.OwnProcesses;
@@ -15,6 +14,7 @@ import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
 import io.quiesce.steps.machines.HostCode;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.support.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Promised;
 import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Today's engine and lab, started on the database and the hosts that an earlier release left behind. */
 final class Upgrade implements AutoCloseable {
@@ -36,25 +37,34 @@ final class Upgrade implements AutoCloseable {
 
     /** @param archive one of the archives of {@link LeftBehind} */
     Upgrade(Path directory, String archive) throws IOException {
+        this(directory, archive, database -> {});
+    }
+
+    /** @param meanwhile edits the database before today's engine opens it */
+    Upgrade(Path directory, String archive, Consumer<JdbcClient> meanwhile) throws IOException {
         try (Forked first = Forked.lab(directory, PACE)) {
             first.awaitPort();
         }
         LeftBehind.putInto(directory, archive);
-        if (archive.equals(LeftBehind.FORMAT_3)) {
+        JdbcClient database = Forked.jdbc(directory);
+        if (!List.of(LeftBehind.FORMAT_1, LeftBehind.FORMAT_2).contains(archive)) {
             // these copies name the ports and keys of the lab that made the archive
-            JdbcClient.create(new DriverManagerDataSource("jdbc:h2:" + directory.resolve("db"), "sa", ""))
-                    .sql("delete from run_inventory")
-                    .update();
+            database.sql("delete from run_inventory").update();
         }
+        meanwhile.accept(database);
         lab = Forked.lab(directory, PACE);
         labPort = lab.awaitPort();
         engine = Forked.start(directory, "engine", engineArguments(directory));
         port = engine.awaitPort();
         this.archive = archive;
-        listedRuns = new Desk(port, "admin").get("/api/v1/runs?kind=all").body().path("runs");
+        listedRuns = listRuns(port);
     }
 
-    /** Compares the list right after the upgrade with the one that commit 78f94f8c built from the engine's history. */
+    static JsonNode listRuns(int port) {
+        return new Desk(port, "admin").get("/api/v1/runs?kind=all").body().path("runs");
+    }
+
+    /** Compares the list right after the upgrade with the one that a release gave for this archive. */
     void assertRunsWereListedAsBefore() throws IOException {
         JsonNode before =
                 new ObjectMapper().readTree(Upgrade.class.getResourceAsStream(archive.replace(".zip", "-runs.json")));
@@ -86,8 +96,17 @@ final class Upgrade implements AutoCloseable {
 
     /** The last run that the earlier release began on a cluster. */
     Run earlierRun(String businessKey) {
+        return earlierRun(businessKey, run -> true);
+    }
+
+    Run earlierRun(String businessKey, String runbook) {
+        return earlierRun(businessKey, run -> run.path("runbook").asText().equals(runbook));
+    }
+
+    private Run earlierRun(String businessKey, Predicate<JsonNode> isWanted) {
         JsonNode latest = listedRuns
                 .valueStream()
+                .filter(isWanted)
                 .filter(run -> businessKey.equals(
                         (run.path("cluster").asText() + "/" + run.path("node").asText()).replaceFirst("/$", "")))
                 .findFirst()

@@ -1,0 +1,110 @@
+package io.quiesce.scenario.engines;
+
+import static io.quiesce.scenario.engines.Upgrade.BARE;
+import static io.quiesce.scenario.engines.Upgrade.CEPH;
+import static io.quiesce.scenario.engines.Upgrade.HOSTS;
+import static io.quiesce.scenario.engines.Upgrade.OVS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.run.row.RunRow;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.LabHosts;
+import io.quiesce.scenario.Run;
+import io.quiesce.support.Part;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Commit 50d40eef has left changes in effect, and approved runs that wait for their time. */
+@Tag(Part.UPGRADE)
+class UpgradeWithOpenChangesIT {
+
+    private static Upgrade upgrade;
+
+    @BeforeAll
+    static void exchangeTheJar(@TempDir Path directory) throws IOException {
+        upgrade = new Upgrade(directory, LeftBehind.FORMAT_4_OPEN, database -> {
+            // the archive's own times are long past
+            endWindow(database, HOSTS, OffsetDateTime.now().plusHours(1));
+            endWindow(database, OVS, OffsetDateTime.now().minusMinutes(1));
+        });
+    }
+
+    private static void endWindow(JdbcClient database, String cluster, OffsetDateTime end) {
+        assertThat(database.sql("update waiting_run set missed_at = ? where cluster = ?")
+                        .params(end, cluster)
+                        .update())
+                .isOne();
+    }
+
+    @AfterAll
+    static void end() {
+        upgrade.close();
+    }
+
+    private static JsonNode stillInEffect(Run run) {
+        return new Desk(upgrade.port(), "auditor")
+                .get("/api/v1/runs/" + run.id())
+                .body()
+                .required("openChanges");
+    }
+
+    private static Run bringBack(String runbook, String cluster, String node) {
+        Run run = Run.start(upgrade.port(), runbook, Map.of("cluster", cluster, "node", node, "reason", "repaired"));
+        run.approve();
+        return run;
+    }
+
+    @Test
+    void aWaitingRestartAsksAgainBecauseItsRunbookIsNewAndThenUndoesTheShutdown() {
+        LabHosts hosts = upgrade.hosts(HOSTS);
+        Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
+        restart.awaitTask("Task_ApprovePlan");
+        assertThat(hosts.off()).containsExactly("db-1", "db-2");
+
+        restart.approve();
+
+        assertThat(restart.end()).isEqualTo("End_HostsAreBack");
+        assertThat(hosts.off()).isEmpty();
+        assertThat(hosts.objectsOf("service started")).containsOnlyOnce("ledger");
+        assertThat(stillInEffect(restart)).isEmpty();
+    }
+
+    @Test
+    void aShutdownWhoseTimeHasPassedDuringTheUpgradeChangesNothing() {
+        assertThat(upgrade.earlierRun(OVS).end()).isEqualTo(RunRow.MISSED);
+        assertThat(upgrade.hosts(OVS).effects()).isEmpty();
+    }
+
+    @Test
+    void theNooutOfAStoppedCephHostIsStillNamedAndIsUnsetAtItsStart() {
+        Run stop = upgrade.earlierRun(CEPH + "/ce-4");
+        assertThat(stillInEffect(stop).toString()).contains("noout", "ce-4");
+
+        Run start = bringBack("ceph-start-host", CEPH, "ce-4");
+
+        assertThat(start.end()).isEqualTo("End_HostIsBack");
+        assertThat(upgrade.hosts(CEPH).objectsOf("flag unset")).hasSize(1);
+        assertThat(stillInEffect(start)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatHasLeftIsStillNamedAndRejoinsWithItsApplication() {
+        Run leave = upgrade.earlierRun(BARE + "/vb-2");
+        assertThat(stillInEffect(leave).toString()).contains("batch", "vb-2");
+
+        Run rejoin = bringBack("vxvm-rejoin", BARE, "vb-2");
+
+        assertThat(rejoin.end()).isEqualTo("End_NodeIsBack");
+        assertThat(upgrade.hosts(BARE).effects("joined cluster")).hasSize(1);
+        assertThat(stillInEffect(rejoin)).isEmpty();
+    }
+}
