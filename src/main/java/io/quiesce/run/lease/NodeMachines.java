@@ -86,9 +86,10 @@ public final class NodeMachines {
     public Map<String, NodeMachine> lastApproved(String cluster) {
         return byNode(
                 """
-                        select * from machine m
-                        where cluster = ? and approved_at =
-                            (select max(approved_at) from machine where cluster = m.cluster and node = m.node)""",
+                        select * from (
+                            select m.*, rank() over (partition by node order by approved_at desc) as age
+                            from machine m where cluster = ? and approved_at is not null) ranked
+                        where age = 1""",
                 cluster);
     }
 

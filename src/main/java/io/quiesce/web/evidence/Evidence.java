@@ -253,8 +253,8 @@ public final class Evidence {
     public Optional<String> output(String runId, long number, String stream) {
         return jdbc.sql(
                         """
-                        select o.text, earlier.text as repeated from command_output o
-                        join command c on c.no = o.command_no
+                        select o.text, earlier.text as repeated from command c
+                        join command_output o on o.command_no = c.no
                         left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
                         where c.root_id = ? and c.no = ? and o.stream = ?""")
                 .params(runId, number, stream)
