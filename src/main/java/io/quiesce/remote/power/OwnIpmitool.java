@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code ipmitool} on the host that runs Quiesce. */
@@ -23,7 +24,7 @@ final class OwnIpmitool implements Ipmitool {
 
     private static final int MAX_BYTES = 64 * 1024;
     /** The text by which Java's exception message reports ENOENT. */
-    private static final String NO_SUCH_FILE = "error=2,";
+    private static final Pattern NO_SUCH_FILE = Pattern.compile("error(=|: )2\\b");
 
     private static final Duration GRACE = Duration.ofSeconds(1);
     private static final ThreadFactory READERS = DaemonThreads.named("quiesce-ipmitool");
@@ -45,7 +46,7 @@ final class OwnIpmitool implements Ipmitool {
             process = start(arguments, password);
         } catch (IOException e) {
             String why = String.valueOf(e.getMessage());
-            int code = why.contains(NO_SUCH_FILE) ? NO_PROGRAM : NO_START;
+            int code = NO_SUCH_FILE.matcher(why).find() ? NO_PROGRAM : NO_START;
             return new Exited(code, Output.EMPTY, Output.of(why));
         }
         close(process.getOutputStream());

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.files;
 
 import java.io.ByteArrayInputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,8 +9,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.stream.StreamResult;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.xml.ModelInstance;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a diagram. Markup that is never closed matches to the end of the text, so each search is linear. Pure. */
@@ -45,6 +50,20 @@ public final class DiagramText {
 
     /** A model is not thread-safe even for readers, and is large. So only one thread keeps it, for one task. */
     private static final ThreadLocal<@Nullable Map<String, BpmnModelInstance>> PARSED = new ThreadLocal<>();
+
+    /**
+     * Java 24 has lowered these limits to below those of {@link Limit}, so that a deployed diagram could become unreadable.
+     * They keep the values of Java 17, as system properties, because Camunda makes parsers of its own.
+     */
+    private static final Map<String, String> PARSER_LIMITS = Map.of(
+            "jdk.xml.maxElementDepth", "0",
+            "jdk.xml.elementAttributeLimit", "10000",
+            "jdk.xml.maxGeneralEntitySizeLimit", "0",
+            "jdk.xml.totalEntitySizeLimit", "50000000");
+
+    static {
+        PARSER_LIMITS.forEach(System.getProperties()::putIfAbsent);
+    }
 
     private DiagramText() {}
 
@@ -90,6 +109,19 @@ public final class DiagramText {
     public static BpmnModelInstance read(String text) {
         Map<String, BpmnModelInstance> parsed = PARSED.get();
         return parsed == null ? parse(text) : parsed.computeIfAbsent(text, DiagramText::parse);
+    }
+
+    /** Writes an edited model as it is. Its faults are left to the deployment check, which names them. */
+    public static String write(ModelInstance model) {
+        StringWriter text = new StringWriter();
+        try {
+            TransformerFactory.newDefaultInstance()
+                    .newTransformer()
+                    .transform(model.getDocument().getDomSource(), new StreamResult(text));
+        } catch (TransformerException e) {
+            throw new IllegalStateException("a diagram cannot be written", e);
+        }
+        return text.toString();
     }
 
     /** Returns the diagram's process; empty if it cannot be read. Skips pools that are marked as not executable. */

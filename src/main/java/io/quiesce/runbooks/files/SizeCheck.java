@@ -95,9 +95,11 @@ public final class SizeCheck {
     }
 
     private void countDiagram(String text) throws XMLStreamException {
+        // before the factory is made, because DiagramText sets its limits
+        StringReader diagram = new StringReader(DiagramText.forParser(text));
         XMLInputFactory parsers = XMLInputFactory.newDefaultFactory();
         parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        XMLStreamReader xml = parsers.createXMLStreamReader(new StringReader(DiagramText.forParser(text)));
+        XMLStreamReader xml = parsers.createXMLStreamReader(diagram);
         StringBuilder content = new StringBuilder();
         int depth = 0;
         while (xml.hasNext()) {

@@ -1,7 +1,5 @@
 package io.quiesce.runbooks.folder;
 
-import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
-
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.rules.drawn.DiagramDifference;
@@ -23,7 +21,6 @@ import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.di.Waypoint;
 import org.camunda.bpm.model.xml.ModelInstance;
-import org.camunda.bpm.model.xml.impl.util.IoUtil;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class OwnPhases {
 
     private static final String PART_OF = "partOf";
+    private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 
     private OwnPhases() {}
 
@@ -84,8 +82,8 @@ final class OwnPhases {
         kept.setName("Run " + phase);
         kept.setCalledElement(phase);
         Stream.of("modelerTemplate", "modelerTemplateVersion", "modelerTemplateIcon")
-                .forEach(attribute -> kept.removeAttributeNs(CAMUNDA_NS, attribute));
-        return IoUtil.convertXmlDocumentToString(model.getDocument());
+                .forEach(attribute -> kept.removeAttributeNs(CAMUNDA, attribute));
+        return DiagramText.write(model);
     }
 
     private static boolean branches(CallActivity call) {

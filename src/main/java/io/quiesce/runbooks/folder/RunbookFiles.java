@@ -32,6 +32,9 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
     private static final SingletonSupplier<Map<String, String>> SCRIPTS_IN_JAR =
             SingletonSupplier.of(RunbookFiles::readScriptsInJar);
 
+    private static final SingletonSupplier<RunbookFiles> DIAGRAMS_IN_JAR =
+            SingletonSupplier.of(() -> diagramsInJar(scriptsInJar()));
+
     public RunbookFiles {
         texts = Map.copyOf(texts);
         faults = List.copyOf(faults);
@@ -55,7 +58,7 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
 
     /** Reads the diagrams in the jar, with those of its stacks from scripts, whatever folder overrides them. */
     public static RunbookFiles diagramsInJar() {
-        return diagramsInJar(scriptsInJar());
+        return DIAGRAMS_IN_JAR.obtain();
     }
 
     /** Like {@link #diagramsInJar()}, with only the stacks that these scripts have. */
