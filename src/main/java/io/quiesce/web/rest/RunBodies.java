@@ -59,13 +59,21 @@ final class RunBodies {
         };
     }
 
+    /** On a page, the button of the next runbook completes an advice that ends with a colon. */
+    private static String advice(RunSummary summary) {
+        NextRunbook next = summary.next();
+        return next != null && summary.todo().endsWith(":")
+                ? "%s run %s.".formatted(summary.todo(), next.key())
+                : summary.todo();
+    }
+
     static RunDetail detail(RunEntry entry, LiveRun live) {
         RunSummary summary = live.answer();
         return new RunDetail(
                 entry,
                 summary.sentence(),
                 summary.headline(),
-                summary.todo(),
+                advice(summary),
                 // a stuck clean-up waits for a person, perhaps for days
                 !live.mayChange() || live.kept() == KeptReason.stuck,
                 Optional.ofNullable(summary.next()).map(NextRunbook::key).orElse(null),

@@ -150,6 +150,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
 
         assertThat(end.run().status()).isEqualTo(RunStatus.done);
         assertThat(end.run().outcome()).isEqualTo("End_HostsAreOff");
+        assertThat(end.advice()).isEqualTo("When your work is done: run hosts-restart.");
         assertThat(end.next()).isEqualTo("hosts-restart");
         assertThat(end.activities()).isNotEmpty().allMatch(activity -> activity.ended() != null);
         assertThat(hosts.off()).containsExactly("db-1", "db-2");

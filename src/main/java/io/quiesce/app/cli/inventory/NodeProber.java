@@ -100,7 +100,7 @@ final class NodeProber {
         if (!node.canShowItsPower()) {
             return Probe.NONE;
         }
-        String besides = "its certificate";
+        String besides = "its certificate. If that is self-signed, name a copy under 'certificate'";
         if (node.power().orElse(null) instanceof PowerControl.Ipmi ipmi) {
             Probe login = ipmi.through()
                     .map(host -> login(managementHosts.run(host, node.ssh(), USER_ID)))

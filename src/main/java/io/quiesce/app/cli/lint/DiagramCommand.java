@@ -50,7 +50,7 @@ public final class DiagramCommand implements Callable<Integer> {
                 throw CommandFailure.fault("%s has a file %s already. It was not replaced.".formatted(folder, name));
             }
             Path file = Files.writeString(folder.resolve(name), diagram(name, files), StandardOpenOption.CREATE_NEW);
-            console.line("Saved ", file, ". It replaces the diagram of that id for as long as it is there.");
+            console.line("Saved ", file, ". Once it is deployed, it replaces the diagram of that id.");
             console.document(new Saved(file.toString()));
             return Exit.OK;
         } catch (IOException failed) {
