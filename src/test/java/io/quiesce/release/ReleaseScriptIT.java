@@ -48,7 +48,7 @@ class ReleaseScriptIT {
         for (String file : List.of(".ci/release", ".ci/summary.py")) {
             Files.copy(Path.of(file), repository.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        Files.createFile(repository.resolve("PagesBench.java"));
+        Files.createFile(repository.resolve("src/PagesBench.java"));
         when("nothing", "true");
         assertThat(shell("git init -q && git add . && git commit -qm first").exitCode())
                 .isZero();
@@ -104,8 +104,8 @@ class ReleaseScriptIT {
 
     @Test
     void anInterruptedStageHasNotRunAndIsResumed() throws Exception {
-        when("clean verify", "kill $PPID");
-        Result interrupted = shell(".ci/release");
+        when("clean verify", "kill 0");
+        Result interrupted = shell("setsid --wait .ci/release");
         when("nothing", "true");
 
         shell(".ci/release");
