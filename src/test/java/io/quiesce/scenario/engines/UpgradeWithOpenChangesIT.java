@@ -31,16 +31,13 @@ class UpgradeWithOpenChangesIT {
 
     @BeforeAll
     static void exchangeTheJar(@TempDir Path directory) throws IOException {
-        upgrade = new Upgrade(directory, LeftBehind.FORMAT_4_OPEN, database -> {
-            // the archive's own times are long past
-            endWindow(database, HOSTS, OffsetDateTime.now().plusHours(1));
-            endWindow(database, OVS, OffsetDateTime.now().minusMinutes(1));
-        });
+        upgrade = new Upgrade(directory, LeftBehind.FORMAT_4_OPEN, UpgradeWithOpenChangesIT::keepTheRestartInTime);
     }
 
-    private static void endWindow(JdbcClient database, String cluster, OffsetDateTime end) {
+    /** The archive's own times are long past. */
+    private static void keepTheRestartInTime(JdbcClient database) {
         assertThat(database.sql("update waiting_run set missed_at = ? where cluster = ?")
-                        .params(end, cluster)
+                        .params(OffsetDateTime.now().plusHours(1), HOSTS)
                         .update())
                 .isOne();
     }
@@ -74,7 +71,7 @@ class UpgradeWithOpenChangesIT {
 
         assertThat(restart.end()).isEqualTo("End_HostsAreBack");
         assertThat(hosts.off()).isEmpty();
-        assertThat(hosts.objectsOf("service started")).containsOnlyOnce("ledger");
+        assertThat(hosts.services()).containsOnlyOnce("ledger running");
         assertThat(stillInEffect(restart)).isEmpty();
     }
 
@@ -92,7 +89,7 @@ class UpgradeWithOpenChangesIT {
         Run start = bringBack("ceph-start-host", CEPH, "ce-4");
 
         assertThat(start.end()).isEqualTo("End_HostIsBack");
-        assertThat(upgrade.hosts(CEPH).objectsOf("flag unset")).hasSize(1);
+        assertThat(upgrade.hosts(CEPH).objectsOf("host flag unset")).containsExactly("ce-4 noout");
         assertThat(stillInEffect(start)).isEmpty();
     }
 
