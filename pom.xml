@@ -34,8 +34,8 @@
     <!-- mvn verify runs the tests without a tag; io.quiesce.support.Part lists the tags -->
     <included.tags/>
     <excluded.tags>any()</excluded.tags>
-    <!-- more than two cores need, because much of the time is spent waiting for timers and hosts -->
-    <it.forks>3</it.forks>
+    <!-- each JVM starts the shared applications again -->
+    <it.forks>2</it.forks>
     <format.skip>false</format.skip>
     <analysis.skip>false</analysis.skip>
     <!-- only the checks that can fail the build; -Danalysis.checks= adds Error Prone's warnings -->
@@ -43,14 +43,13 @@
     <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
          That setting shrinks the code cache to 48 MiB, and a full cache switches the compiler off -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm}</argLine>
-    <!-- a heap that need not grow, and no assertions but ours: those of H2 are expensive -->
-    <test.jvm>-XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
+    <!-- a heap that need not grow, and no assertions but ours: those of H2 are expensive. Tests block in CompletableFuture's
+         default pool, which has a single thread on two cores since Java 25 -->
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 -XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
     <enableAssertions>false</enableAssertions>
     <huge.pages/>
     <!-- the output of each test class goes to a file, and io.quiesce.support.Progress says what happens -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
-    <failsafe.printSummary>false</failsafe.printSummary>
     <enableOutErrElements>false</enableOutErrElements>
     <failsafe.logs>target/failsafe-reports</failsafe.logs>
     <!-- Maven leaves the SBOM out when it is offline, and the notices are made from it -->
@@ -604,6 +603,9 @@
         <configuration>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <forkCount>2</forkCount>
+          <statelessTestsetInfoReporter>
+            <disable>${maven.test.redirectTestOutputToFile}</disable>
+          </statelessTestsetInfoReporter>
           <systemPropertyVariables>
             <test.logs>target/surefire-reports</test.logs>
           </systemPropertyVariables>
@@ -618,6 +620,9 @@
           <groups>${included.tags}</groups>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <forkCount>${it.forks}</forkCount>
+          <statelessTestsetInfoReporter>
+            <disable>${maven.test.redirectTestOutputToFile}</disable>
+          </statelessTestsetInfoReporter>
           <!-- classes that share an application follow each other, and short ones come last, so that the forks end together -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -720,7 +725,6 @@
         <part>lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</part>
         <included.tags>${part}</included.tags>
         <excluded.tags/>
-        <it.forks>2</it.forks>
         <format.skip>true</format.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
@@ -774,7 +778,6 @@
       <properties>
         <included.tags>simulation</included.tags>
         <excluded.tags/>
-        <it.forks>2</it.forks>
         <!-- the output is the result -->
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <failsafe.logs/>

@@ -15,6 +15,7 @@ import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /**
@@ -76,8 +77,9 @@ public final class Sketch {
 
     private static List<Element> list(Element top, String name) {
         List<Element> found = new ArrayList<>();
-        for (int i = 0; i < top.getElementsByTagNameNS("*", name).getLength(); i++) {
-            found.add((Element) top.getElementsByTagNameNS("*", name).item(i));
+        NodeList nodes = top.getElementsByTagNameNS("*", name);
+        for (Node node = nodes.item(0); node != null; node = nodes.item(found.size())) {
+            found.add((Element) node);
         }
         return found;
     }

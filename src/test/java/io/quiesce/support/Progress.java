@@ -67,6 +67,8 @@ public final class Progress implements TestExecutionListener {
                             node.getDisplayName(),
                             result.getThrowable().map(Progress::rootCause).orElse("unknown"),
                             log()));
+            // into that log, behind what led to it
+            result.getThrowable().filter(any -> isActive()).ifPresent(Throwable::printStackTrace);
         }
         outermostClass(node).ifPresent(type -> {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos.getAsLong() - begun.remove(node));
@@ -76,8 +78,12 @@ public final class Progress implements TestExecutionListener {
         });
     }
 
+    private boolean isActive() {
+        return !settings.getProperty("test.logs", "").isEmpty();
+    }
+
     private void print(String text) {
-        if (!settings.getProperty("test.logs", "").isEmpty()) {
+        if (isActive()) {
             console.println(text);
         }
     }

@@ -36,13 +36,9 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 /** The shipped runbooks with all their files, and helpers that break them. */
 public final class Shipped {
 
-    static final Map<String, String> DIAGRAMS =
-            RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
-    static final Map<String, String> FORMS =
-            RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
-
-    static final Map<String, String> SCRIPTS =
-            RunbookFiles.scriptsIn(Path.of("processes")).texts();
+    static final Map<String, String> DIAGRAMS = WholeRunbook.DIAGRAMS;
+    static final Map<String, String> FORMS = WholeRunbook.FORMS;
+    static final Map<String, String> SCRIPTS = WholeRunbook.SCRIPTS;
 
     public static final List<Runbook> RUNBOOKS = Runbook.among(DIAGRAMS, FORMS, SCRIPTS);
 
@@ -86,12 +82,10 @@ public final class Shipped {
 
     /** A runbook as the previous release had it, with the phases and forms of today. */
     static Map<String, String> earlier(String id) {
-        Map<String, String> diagrams = new TreeMap<>(DIAGRAMS);
         Map<String, String> earlier = RunbookFiles.in(
                         Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
                 .texts();
-        diagrams.put(id + ".bpmn", Objects.requireNonNull(earlier.get(id + ".bpmn20.xml"), id));
-        return of(id, Runbook.among(diagrams, FORMS, SCRIPTS));
+        return WholeRunbook.of(id, Objects.requireNonNull(earlier.get(id + ".bpmn20.xml"), id));
     }
 
     /** A runbook as the previous release had it, with its phases of that time. */

@@ -1,13 +1,24 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.rules.model.Diagram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Bundles a custom runbook with the shipped phases, forms and scripts that it uses, as the watched folder does. */
 public final class WholeRunbook {
+
+    static final Map<String, String> DIAGRAMS =
+            RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
+    static final Map<String, String> FORMS =
+            RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
+    static final Map<String, String> SCRIPTS =
+            RunbookFiles.scriptsIn(Path.of("processes")).texts();
+
+    private static final Pattern CALLED = Pattern.compile("calledElement=\"([^\"]*)");
 
     private WholeRunbook() {}
 
@@ -28,19 +39,16 @@ public final class WholeRunbook {
         return all;
     }
 
-    private static Map<String, String> of(
+    /** Parses only the shipped phases that these diagrams call. All of them would take longer than most tests. */
+    static Map<String, String> of(
             String id, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
-        return Runbook.among(
-                        with(
-                                RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM)
-                                        .texts(),
-                                diagrams),
-                        with(
-                                RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM)
-                                        .texts(),
-                                forms),
-                        with(RunbookFiles.scriptsIn(Path.of("processes")).texts(), scripts))
-                .stream()
+        Map<String, String> used = with(DIAGRAMS, diagrams);
+        used.keySet().retainAll(Diagram.reachable(List.copyOf(diagrams.keySet()), file -> CALLED.matcher(
+                        used.getOrDefault(file, ""))
+                .results()
+                .map(call -> call.group(1) + ".bpmn")
+                .toList()));
+        return Runbook.among(used, with(FORMS, forms), with(SCRIPTS, scripts)).stream()
                 .filter(runbook -> runbook.id().equals(id))
                 .findFirst()
                 .orElseThrow()

@@ -113,13 +113,9 @@ public final class Xml {
 
     /** Adds the shipped phases and forms that the runbook uses. */
     public static Map<String, String> withShipped(Map<String, String> files) {
-        Map<String, String> diagrams = new TreeMap<>(Shipped.DIAGRAMS);
-        Map<String, String> forms = new TreeMap<>(Shipped.FORMS);
+        Map<String, String> diagrams = new TreeMap<>();
+        Map<String, String> forms = new TreeMap<>();
         files.forEach((name, text) -> (name.endsWith(".form") ? forms : diagrams).put(name, text));
-        return EngineRest.byFileName(Runbook.among(diagrams, forms, Shipped.SCRIPTS).stream()
-                .filter(runbook -> runbook.id().equals(RUNBOOK))
-                .findFirst()
-                .orElseThrow()
-                .resources());
+        return EngineRest.byFileName(WholeRunbook.of(RUNBOOK, diagrams, forms, Map.of()));
     }
 }
