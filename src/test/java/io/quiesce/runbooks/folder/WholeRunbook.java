@@ -18,7 +18,7 @@ public final class WholeRunbook {
     static final Map<String, String> SCRIPTS =
             RunbookFiles.scriptsIn(Path.of("processes")).texts();
 
-    private static final Pattern CALLED = Pattern.compile("calledElement=\"([^\"]*)");
+    private static final Pattern CALLED = Pattern.compile("calledElement=['\"]([\\w-]+)");
 
     private WholeRunbook() {}
 
