@@ -89,7 +89,7 @@ class UpgradeWithOpenChangesIT {
         Run start = bringBack("ceph-start-host", CEPH, "ce-4");
 
         assertThat(start.end()).isEqualTo("End_HostIsBack");
-        assertThat(upgrade.hosts(CEPH).objectsOf("host flag unset")).containsExactly("ce-4 noout");
+        assertThat(upgrade.hosts(CEPH).objectsOf("host flag unset")).containsExactly("noout osd.3", "noout osd.4");
         assertThat(stillInEffect(start)).isEmpty();
     }
 
