@@ -242,6 +242,11 @@ final class OldRuns {
 
     /** Removes a run completely. Returns false if the run still has a lease, an execution or unfinished work. */
     private boolean remove(String run) {
+        // waits for another engine that is removing the same run
+        jdbc.sql("select id from run where id = ? for update")
+                .param(run)
+                .query(String.class)
+                .optional();
         if (isInUse(run)) {
             return false;
         }

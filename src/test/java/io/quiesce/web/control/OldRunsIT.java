@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -218,7 +220,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                         .list())
                 .as(
                         "a lease holds its run, and takes its locks and boot ids with it; machines and silences belong to their nodes")
-                .containsExactlyInAnyOrderElementsOf(java.util.stream.Stream.concat(
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
                                 OldRuns.EVIDENCE.stream(),
                                 List.of("lease", "machine_lock", "node_boot", "run_inventory", "machine", "silence")
                                         .stream())
@@ -297,6 +299,21 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         }
 
         assertThat(tablesWith(run)).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @Test
+    void twoEnginesRemoveEachRunOnce() {
+        List<String> runs = Stream.generate(() -> ended("twice")).limit(6).toList();
+        runs.forEach(run -> endedDaysAgo(41, run));
+        endedDaysAgo(40, ended("twice"));
+
+        CompletableFuture<Void> other = CompletableFuture.runAsync(() -> removeOlderThan(30));
+        removeOlderThan(30);
+        other.join();
+
+        assertThat(runs)
+                .allSatisfy(run -> assertThat(countRows("audit_event where kind = 'run-removed' and run_id = ?", run))
+                        .isOne());
     }
 
     private long countRows(String from, Object... parameters) {
