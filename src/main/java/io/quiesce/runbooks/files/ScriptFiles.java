@@ -70,8 +70,8 @@ public final class ScriptFiles {
         if (name.length() > MAX_NAME) {
             return Optional.empty();
         }
-        Stream<String> withFewerFolders =
-                Stream.iterate(name, rest -> !rest.isEmpty(), rest -> rest.replaceFirst("^[^/]*/?", ""));
+        Stream<String> withFewerFolders = Stream.iterate(
+                name, rest -> !rest.isEmpty(), rest -> rest.contains("/") ? rest.substring(rest.indexOf('/') + 1) : "");
         return Stream.concat(Stream.of(PLACE + name), withFewerFolders)
                 .filter(files::containsKey)
                 .findFirst();

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.camunda.bpm.model.bpmn.instance.Process;
 
 /**
  * The runbooks in the watched folder, completed with the shipped files that they need. A file in the folder replaces a
@@ -104,8 +103,8 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                     .flatMap(stack -> stack.diagrams().keySet().stream())
                     .collect(Collectors.toSet());
             diagrams.keySet().removeAll(names);
-            diagrams.values().removeIf(xml -> DiagramText.process(xml).map(Process::getId).stream()
-                    .anyMatch(ids::contains));
+            diagrams.values()
+                    .removeIf(xml -> Outline.of(xml).map(Outline::id).stream().anyMatch(ids::contains));
             Set<String> formsHere = usable.entrySet().stream()
                     .filter(file -> !isDiagram(file.getKey()))
                     .map(file -> Runbook.formIn(file.getKey(), file.getValue()))

@@ -15,7 +15,6 @@ import org.camunda.bpm.model.bpmn.instance.Association;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
-import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnPhases {
 
-    private static final String PART_OF = "partOf";
+    static final String PART_OF = "partOf";
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 
     private OwnPhases() {}
@@ -38,17 +37,11 @@ final class OwnPhases {
     /** @param diagrams the XML of each diagram, by file name */
     static Map<String, String> calledIn(Map<String, String> diagrams) {
         Map<String, String> edited = new TreeMap<>(diagrams);
-        edited.replaceAll((file, xml) ->
-                phasesShownIn(xml).filter(phase -> isOwn(phase, diagrams)).reduce(xml, OwnPhases::calling));
+        edited.replaceAll((file, xml) -> Outline.of(xml).stream()
+                .flatMap(outline -> outline.shownPhases().stream())
+                .filter(phase -> isOwn(phase, diagrams))
+                .reduce(xml, OwnPhases::calling));
         return edited;
-    }
-
-    private static Stream<String> phasesShownIn(String xml) {
-        Optional<Process> process = xml.contains(PART_OF) ? DiagramText.process(xml) : Optional.empty();
-        return process.stream()
-                .flatMap(found -> all(found.getModelInstance(), CallActivity.class))
-                .flatMap(call -> ExtensionProperty.filled(call, PART_OF).stream())
-                .distinct();
     }
 
     /** An unreadable phase counts too, so that its callers are refused instead of running without the user's steps. */

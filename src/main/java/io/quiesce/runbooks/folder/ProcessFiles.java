@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.runbooks.files.DiagramText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.camunda.bpm.model.bpmn.instance.Process;
 
 /**
  * The diagrams of a folder, one file for each process. An editor may copy a diagram and forget to change its process
@@ -29,10 +27,9 @@ public record ProcessFiles(Map<String, String> diagrams, Set<String> processes, 
     /** @param diagrams the XML of each diagram, by file name */
     public static ProcessFiles among(Map<String, String> diagrams, Path folder) {
         Map<String, Set<String>> filesOf = new TreeMap<>();
-        diagrams.forEach(
-                (file, text) -> DiagramText.process(text).map(Process::getId).ifPresent(id -> filesOf.computeIfAbsent(
-                                id, any -> new TreeSet<>())
-                        .add(file)));
+        diagrams.forEach((file, text) -> Outline.of(text).map(Outline::id).ifPresent(id -> filesOf.computeIfAbsent(
+                        id, any -> new TreeSet<>())
+                .add(file)));
         Map<String, String> deployable = new TreeMap<>(diagrams);
         List<FolderRefusal> faults = new ArrayList<>();
         filesOf.forEach((id, files) -> {

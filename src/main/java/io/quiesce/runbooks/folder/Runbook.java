@@ -2,8 +2,6 @@ package io.quiesce.runbooks.folder;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.runbooks.files.DiagramText;
-import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,12 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.CallActivity;
-import org.camunda.bpm.model.bpmn.instance.Process;
-import org.camunda.bpm.model.bpmn.instance.StartEvent;
-import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.camunda.bpm.model.xml.ModelInstance;
 
 /**
  * One runbook with all files that must be deployed together: its diagram, the called processes, their forms and their scripts.
@@ -35,7 +27,7 @@ import org.camunda.bpm.model.xml.ModelInstance;
 public record Runbook(
         String id, Set<String> processes, Map<String, String> resources, Optional<String> stack, boolean needsSite) {
 
-    private record ParsedDiagram(String file, String xml, Process process) {}
+    private record ParsedDiagram(String file, String xml, Outline process) {}
 
     /**
      * Finds the runbooks, which are the processes that people may start. A called runbook is sorted after its callers.
@@ -52,10 +44,9 @@ public record Runbook(
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
         OwnPhases.calledIn(diagrams).forEach((file, xml) -> {
-            // a process without an id is a fault, which the check names
-            Optional<Process> process = DiagramText.process(xml).filter(found -> found.getId() != null);
+            Optional<Outline> process = Outline.of(xml);
             if (process.isPresent()) {
-                byProcess.put(process.get().getId(), new ParsedDiagram(file, xml, process.get()));
+                byProcess.put(process.get().id(), new ParsedDiagram(file, xml, process.get()));
             } else {
                 runbooks.add(new Runbook(file, Set.of(), Map.of("processes/" + file, xml), Optional.empty(), false));
             }
@@ -63,7 +54,7 @@ public record Runbook(
         Map<String, Map.Entry<String, String>> formFiles = new TreeMap<>();
         forms.forEach((file, text) -> formFiles.put(formIn(file, text), Map.entry(file, text)));
         for (ParsedDiagram diagram : byProcess.values()) {
-            if (diagram.process().isCamundaStartableInTasklist()) {
+            if (diagram.process().isStartable()) {
                 runbooks.add(gather(diagram.process(), byProcess, formFiles, scripts));
             }
         }
@@ -86,43 +77,27 @@ public record Runbook(
 
     /** @param formFiles the file name and the text of each form, by its id */
     private static Runbook gather(
-            Process root,
+            Outline root,
             Map<String, ParsedDiagram> byProcess,
             Map<String, Map.Entry<String, String>> formFiles,
             Map<String, String> scripts) {
         Map<String, String> resources = new TreeMap<>();
         Set<String> processes = new TreeSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(root.getId()));
+        Deque<String> open = new ArrayDeque<>(List.of(root.id()));
         while (!open.isEmpty()) {
             String id = open.pop();
             ParsedDiagram diagram = byProcess.get(id);
             if (processes.add(id) && diagram != null) {
-                ModelInstance model = diagram.process().getModelInstance();
                 resources.put("processes/" + diagram.file(), diagram.xml());
-                formsOf(model)
+                diagram.process().forms().stream()
                         .map(formFiles::get)
                         .filter(Objects::nonNull)
                         .forEach(form -> resources.put("forms/" + form.getKey(), form.getValue()));
-                model.getModelElementsByType(CallActivity.class).stream()
-                        .map(CallActivity::getCalledElement)
-                        .filter(Objects::nonNull)
-                        .forEach(open::push);
+                diagram.process().calls().forEach(open::push);
             }
         }
         resources.putAll(ScriptFiles.NONE.completion(resources.values(), scripts));
-        return new Runbook(
-                root.getId(),
-                Set.copyOf(processes),
-                Map.copyOf(resources),
-                ExtensionProperty.filled(root, "stack"),
-                ExtensionProperty.filled(root, "needsSite").equals(Optional.of("true")));
-    }
-
-    private static Stream<String> formsOf(ModelInstance model) {
-        return Stream.concat(
-                        model.getModelElementsByType(StartEvent.class).stream().map(StartEvent::getCamundaFormRef),
-                        model.getModelElementsByType(UserTask.class).stream().map(UserTask::getCamundaFormRef))
-                .filter(Objects::nonNull);
+        return new Runbook(root.id(), Set.copyOf(processes), Map.copyOf(resources), root.stack(), root.needsSite());
     }
 
     /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */

@@ -1,0 +1,64 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.ExtensionProperty;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.xml.ModelInstance;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/**
+ * What a diagram says about the runbooks that it belongs to, and about the other files that they need.
+ *
+ * @param id the process id
+ * @param calls the ids of the processes that it calls
+ * @param forms the ids of its forms
+ * @param shownPhases the phases whose calls it shows itself, see {@link OwnPhases}
+ */
+record Outline(
+        String id,
+        boolean isStartable,
+        List<String> calls,
+        List<String> forms,
+        List<String> shownPhases,
+        Optional<String> stack,
+        boolean needsSite) {
+
+    /** By the digest of the text, while memory allows. Otherwise one changed file would have all diagrams parsed again. */
+    private static final Map<String, Optional<Outline>> KNOWN = new ConcurrentReferenceHashMap<>();
+
+    /** Returns empty if the diagram cannot be read or its process has no id. The deployment check names such a fault. */
+    static Optional<Outline> of(String xml) {
+        return KNOWN.computeIfAbsent(Sha256.of(xml), digest -> DiagramText.process(xml)
+                .filter(process -> process.getId() != null)
+                .map(Outline::of));
+    }
+
+    private static Outline of(Process process) {
+        ModelInstance model = process.getModelInstance();
+        List<CallActivity> calls = List.copyOf(model.getModelElementsByType(CallActivity.class));
+        Stream<String> forms = Stream.concat(
+                model.getModelElementsByType(StartEvent.class).stream().map(StartEvent::getCamundaFormRef),
+                model.getModelElementsByType(UserTask.class).stream().map(UserTask::getCamundaFormRef));
+        return new Outline(
+                process.getId(),
+                process.isCamundaStartableInTasklist(),
+                distinct(calls.stream().map(CallActivity::getCalledElement)),
+                distinct(forms),
+                distinct(calls.stream().flatMap(call -> ExtensionProperty.filled(call, OwnPhases.PART_OF).stream())),
+                ExtensionProperty.filled(process, "stack"),
+                ExtensionProperty.filled(process, "needsSite").equals(Optional.of("true")));
+    }
+
+    private static List<String> distinct(Stream<String> ids) {
+        return ids.filter(Objects::nonNull).distinct().toList();
+    }
+}
