@@ -45,7 +45,7 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm}</argLine>
     <!-- a heap that need not grow, and no assertions but ours: those of H2 are expensive. Tests block in CompletableFuture's
          default pool, which has a single thread on two cores since Java 25 -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 -XX:+UseSerialGC -Xms1g -Xmn512m -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 -XX:+UseSerialGC -Xms2g -Xmn1g -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
     <enableAssertions>false</enableAssertions>
     <huge.pages/>
     <!-- the output of each test class goes to a file, and io.quiesce.support.Progress says what happens -->
@@ -545,6 +545,9 @@
                 <arg>-Xplugin:ErrorProne ${analysis.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
                 <!-- it ends before its optimised machine code would pay -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms1g</arg>
+                <arg>-J-Xmn512m</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
