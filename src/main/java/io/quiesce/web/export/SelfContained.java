@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The run page's scripts and styles, inlined for a page that needs no server. The content security policy allows
@@ -30,12 +31,17 @@ record SelfContained(List<String> libraries, String script, String style, String
             Pattern.compile("^import \\{ ([^}]+) \\} from '\\./([a-z-]+)\\.js';\\R", Pattern.MULTILINE);
     private static final Pattern EXPORT =
             Pattern.compile("^export ((?:async )?(?:function|class|const|let) (\\w+))", Pattern.MULTILINE);
+    private static final SingletonSupplier<SelfContained> RUN_PAGE = SingletonSupplier.of(SelfContained::bundle);
 
     SelfContained {
         libraries = List.copyOf(libraries);
     }
 
     static SelfContained runPage() {
+        return RUN_PAGE.obtain();
+    }
+
+    private static SelfContained bundle() {
         Map<String, String> modules = new LinkedHashMap<>();
         add("run", modules);
         add("print", modules);
