@@ -16,8 +16,8 @@ final class EngineStartup {
 
     private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
-    /** The age at which a finished step's files are swept from hosts. A live engine removes its own far sooner. */
-    private static final Duration SWEEP_AGE = Duration.ofMinutes(3);
+    /** The age at which a finished step's files are swept from hosts. Most go sooner, but not those of a change left running. */
+    private static final Duration SWEEP_AGE = Duration.ofMinutes(1);
 
     private final ScheduledTasks scheduledTasks;
     private final Workers workers;
