@@ -43,9 +43,9 @@
     <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
          That setting shrinks the code cache to 48 MiB, and a full cache switches the compiler off -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm}</argLine>
-    <!-- a heap that need not grow, and no assertions but ours: those of H2 are expensive. Tests block in CompletableFuture's
-         default pool, which has a single thread on two cores since Java 25 -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 -XX:+UseSerialGC -Xms2g -Xmn1g -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
+    <!-- a heap that need not grow, no second check of what javac has compiled, and no assertions but ours: those of H2 are
+         expensive. Tests block in CompletableFuture's default pool, which has a single thread on two cores since Java 25 -->
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 -XX:+UseSerialGC -Xms2g -Xmn1g -XX:MaxTenuringThreshold=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m ${huge.pages} -ea:io.quiesce... -Djava.util.logging.config.file=src/test/resources/logging.properties</test.jvm>
     <enableAssertions>false</enableAssertions>
     <huge.pages/>
     <!-- the output of each test class goes to a file, and io.quiesce.support.Progress says what happens -->
