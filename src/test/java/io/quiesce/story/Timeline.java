@@ -73,9 +73,14 @@ public final class Timeline {
         Instant horizon = clock.instant().plus(HORIZON);
         Map<String, Duration> strides = new HashMap<>();
         for (runWhatIsDue(); !condition.getAsBoolean(); runWhatIsDue()) {
+            // the condition, or the real timer for power failures, may just have aborted or started a run
+            boolean hasWork = stepsAreBusy() || nextJob().isPresent();
             Optional<Wait> next = waits().stream().min(Comparator.comparing(Wait::until));
-            if (next.isEmpty() || clock.instant().isAfter(horizon)) {
+            if ((next.isEmpty() && !hasWork) || clock.instant().isAfter(horizon)) {
                 return false;
+            }
+            if (next.isEmpty()) {
+                continue;
             }
             Duration twice =
                     strides.getOrDefault(next.get().name(), Duration.ZERO).multipliedBy(2);
@@ -137,17 +142,21 @@ public final class Timeline {
         return wasInFlight || !states.isEmpty() || steps.isInFlight();
     }
 
-    /** A job without a due date continues a token, which comes before any timer. */
     private boolean runNextJob() {
-        Optional<String> next = jdbc.sql(
+        Optional<String> next = nextJob();
+        next.ifPresent(jobs::executeJob);
+        return next.isPresent();
+    }
+
+    /** A job without a due date continues a token, which comes before any timer. */
+    private Optional<String> nextJob() {
+        return jdbc.sql(
                         """
                         select ID_ from ACT_RU_JOB where RETRIES_ > 0 and (DUEDATE_ is null or DUEDATE_ <= ?)
                         order by DUEDATE_ nulls first, ID_ limit 1""")
                 .param(new Timestamp(ClockUtil.getCurrentTime().getTime()))
                 .query(String.class)
                 .optional();
-        next.ifPresent(jobs::executeJob);
-        return next.isPresent();
     }
 
     private List<Wait> waits() {
