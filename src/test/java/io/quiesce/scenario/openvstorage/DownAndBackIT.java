@@ -46,6 +46,8 @@ class DownAndBackIT extends SharedRunIT {
     @Override
     public void happens() {
         jdbc.sql("delete from shutdown_record").update();
+        // This is eight real seconds. From five on, the last wait of the record is that for the node, not the flush.
+        hosts.fault("os-e1", "slow-shutdown", Map.of("seconds", 160));
         shutdown = start(
                 "open-vstorage-shutdown", Map.of("cluster", cluster(), "reason", "power work in the server room"));
         shutdown.approve();
@@ -153,9 +155,8 @@ class DownAndBackIT extends SharedRunIT {
         pages.sees(By.id("state"), "Environment is off");
         pages.unfoldDetails();
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
-        // if the flush ends before the first sample, the page shows no drain
-        pages.waitUntil(page ->
-                pages.text(By.id("drain-section")).matches("(?s).*(volumes? \\(|There was nothing to wait for \\().*"));
+        pages.see(By.xpath("//*[@id='drain-section']//button[.='Flush']")).click();
+        pages.sees(By.id("drain-section"), "All is done: 5 volumes (");
         pages.waitUntil(page -> page.findElements(By.cssSelector(".q-canvas .djs-connection.q-taken"))
                         .size()
                 > 5);
