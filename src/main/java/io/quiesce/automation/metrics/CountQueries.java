@@ -1,6 +1,7 @@
 package io.quiesce.automation.metrics;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.run.row.RunRows;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +31,9 @@ final class CountQueries {
             from (select runbook,
                     case when position('/' in place) > 0 then substring(place from 1 for position('/' in place) - 1)
                         else coalesce(place, '') end as locked
-                from run where state = 'running' and kind = 'MAINTENANCE' and parent_id is null) r
-            group by runbook, locked""";
+                from run where state = 'running' and kind = 'MAINTENANCE' and %s) r
+            group by runbook, locked"""
+                    .formatted(RunRows.WITHOUT_PARENT);
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";
 

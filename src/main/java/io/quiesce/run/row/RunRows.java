@@ -23,6 +23,12 @@ public final class RunRows {
 
     private static final int BATCH_SIZE = 500;
 
+    /**
+     * Matches the runs that no series or site has started. Given the bare condition, H2 would prefer the index of the
+     * parents to any other, and read all these runs.
+     */
+    public static final String WITHOUT_PARENT = "(parent_id is null) is true";
+
     /** The ended runs that held the lock of a cluster, the latest first. */
     private static final String ENDED =
             """
@@ -62,10 +68,11 @@ public final class RunRows {
     public List<String> runbooksStartedSince(Instant since, List<String> clusters) {
         String sql =
                 """
-                select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and parent_id is null
+                select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and %s
                 and (cluster in (:clusters)
                      or id in (select site_run from lease where cluster in (:clusters))
-                     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))""";
+                     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))"""
+                        .formatted(WITHOUT_PARENT);
         return jdbc.sql(sql)
                 .param("since", since.atOffset(ZoneOffset.UTC))
                 .param("clusters", clusters)

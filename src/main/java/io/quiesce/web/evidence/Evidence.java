@@ -40,6 +40,7 @@ public final class Evidence {
     /** Matches commands that may have changed something. A query to a power control counts as a read. */
     public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
+    /** Order these by {@code root_id} first, as the index does. Otherwise H2 reads the whole run for each portion. */
     private static final String COMMANDS =
             """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
@@ -137,7 +138,7 @@ public final class Evidence {
     public List<ListedCommand> commands(
             String runId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
         List<ListedCommand> sent = jdbc.sql(
-                        "%s where root_id = :root and no < :before%s order by no desc fetch first %s rows only"
+                        "%s where root_id = :root and no < :before%s order by root_id desc, no desc fetch first %s rows only"
                                 .formatted(COMMANDS, query.condition(), atMost))
                 .param("root", runId)
                 .param("before", before)
@@ -149,8 +150,8 @@ public final class Evidence {
 
     /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
     public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
-        List<ListedCommand> sent = jdbc.sql(
-                        COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
+        List<ListedCommand> sent = jdbc.sql(COMMANDS + " where root_id = ? and no > ? order by root_id, no fetch first "
+                        + atMost + " rows only")
                 .params(runId, after)
                 .query((row, index) -> command(row, names))
                 .list();

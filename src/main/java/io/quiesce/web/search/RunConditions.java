@@ -2,6 +2,7 @@ package io.quiesce.web.search;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.record.transcript.Words;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.web.evidence.Evidence;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,7 @@ final class RunConditions {
 
         addKind(query.value("kind"));
         if (!query.findsChildren()) {
-            add(query.value("cluster").isEmpty() ? "p.parent_id is null" : "not p.is_turn");
+            add(query.value("cluster").isEmpty() ? RunRows.WITHOUT_PARENT : "not p.is_turn");
         }
         if (!query.value("outcome").isEmpty()) {
             add("p.outcome = ?", query.value("outcome"));

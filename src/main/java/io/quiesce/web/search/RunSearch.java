@@ -1,6 +1,7 @@
 package io.quiesce.web.search;
 
 import io.quiesce.record.transcript.Words;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import java.util.ArrayList;
@@ -83,9 +84,9 @@ public final class RunSearch {
     public List<String> recentlyEndedIds(int atMost) {
         return jdbc.sql(
                         """
-                        select id from run where ended_at is not null and not routine and parent_id is null
+                        select id from run where ended_at is not null and not routine and %s
                         order by ended_at desc, id fetch first %s rows only"""
-                                .formatted(atMost))
+                                .formatted(RunRows.WITHOUT_PARENT, atMost))
                 .query(String.class)
                 .list();
     }
