@@ -40,10 +40,19 @@ public final class Postgres {
     }
 
     public static Postgres empty() {
+        return copyOf("template1");
+    }
+
+    /** Copies this database, to which nobody may be connected. */
+    public Postgres copy() {
+        return copyOf(name);
+    }
+
+    private static Postgres copyOf(String template) {
         EmbeddedPostgres server = Server.RUNNING;
         String name = "quiesce" + NUMBER.incrementAndGet();
         try (Connection connection = server.getPostgresDatabase().getConnection()) {
-            connection.createStatement().execute("create database " + name);
+            connection.createStatement().execute("create database " + name + " template " + template);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

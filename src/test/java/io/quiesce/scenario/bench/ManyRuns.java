@@ -22,14 +22,14 @@ final class ManyRuns {
 
     static final int MINUTES_BETWEEN = 20;
 
-    /** One in this many copies keeps its long texts, such as outputs. In the others they are truncated. */
+    /** On PostgreSQL, one in this many copies keeps its long texts, such as outputs. On H2 all of them do. */
     private static final int WHOLE_EVERY = 100;
 
     private static final int SHORT_TEXT = 200;
     private static final int AT_ONCE = 250;
     private static final long MAX_ROWS = 100_000;
 
-    /** The tables with rows of a run, each with the column that identifies the run. */
+    /** The tables with rows of a run, each with the expression that identifies the run. */
     private static final Map<String, String> TABLES = tables();
 
     private static final Set<String> NOT_OF_A_RUN = Set.of(
@@ -54,12 +54,12 @@ final class ManyRuns {
     private static Map<String, String> tables() {
         Map<String, String> tables = new LinkedHashMap<>();
         for (String history : List.of("PROCINST", "ACTINST", "TASKINST", "DETAIL")) {
-            tables.put("ACT_HI_" + history, "c.root_proc_inst_id_");
+            tables.put("ACT_HI_" + history, "root_proc_inst_id_");
         }
         for (String own : List.of("plan", "command", "sample", "decision", "path", "note", "run_word")) {
-            tables.put(own, "c.root_id");
+            tables.put(own, "root_id");
         }
-        tables.put("command_output", "r.root_id");
+        tables.put("command_output", "(select root_id from command where no = command_no)");
         return tables;
     }
 
@@ -91,16 +91,17 @@ final class ManyRuns {
         List<String> statements = new ArrayList<>();
         TABLES.forEach((table, root) -> {
             Map<String, String> columns = columns(table);
-            jdbc.execute("create table if not exists whole_" + table + " as select * from " + table);
+            String withRun = ", " + root + " as original from " + table;
+            jdbc.execute("create table if not exists whole_" + table + " as select *" + withRun);
             jdbc.execute("create table if not exists short_" + table + " as select "
                     + columns.entrySet().stream()
-                            .map(column -> isText(column.getValue())
+                            .map(column -> column.getValue().equals("text")
                                     ? "left(" + column.getKey() + ", " + SHORT_TEXT + ") as " + column.getKey()
                                     : column.getKey())
                             .collect(Collectors.joining(", "))
-                    + " from " + table);
-            statements.add(copy(table, columns, "whole_", root) + " and mod(k.n, " + WHOLE_EVERY + ") = 0");
-            statements.add(copy(table, columns, "short_", root) + " and mod(k.n, " + WHOLE_EVERY + ") <> 0");
+                    + withRun);
+            statements.add(copy(table, columns, "whole_") + " and mod(k.n, " + WHOLE_EVERY + ") = 0");
+            statements.add(copy(table, columns, "short_") + " and mod(k.n, " + WHOLE_EVERY + ") <> 0");
         });
         statements.add("insert into run_word (root_id, word) select " + idOf("k.original") + ", "
                 + (h2 ? "stringtoutf8('ticket' || k.n)" : "convert_to('ticket' || k.n, 'UTF8')")
@@ -164,18 +165,13 @@ final class ManyRuns {
         return columns;
     }
 
-    private static boolean isText(String type) {
-        return type.equals("text") || type.equals("character large object");
-    }
-
-    private String copy(String table, Map<String, String> columns, String from, String root) {
+    private String copy(String table, Map<String, String> columns, String from) {
         List<String> values = columns.keySet().stream()
                 .map(name -> value(name, columns.get(name)))
                 .toList();
         return "insert into " + table + " (" + String.join(", ", columns.keySet()) + ") select "
                 + String.join(", ", values) + " from " + from + table + " c "
-                + (table.equals("command_output") ? "join " + from + "command r on r.no = c.command_no " : "")
-                + "join copies k on k.original = " + root + " where k.n between ? and ?";
+                + "join copies k on k.original = c.original where k.n between ? and ?";
     }
 
     private String value(String column, String type) {

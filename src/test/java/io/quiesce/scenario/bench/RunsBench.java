@@ -9,6 +9,7 @@ import io.quiesce.scenario.crash.CrashScenario.Store;
 import io.quiesce.scenario.crash.Journey;
 import io.quiesce.scenario.crash.Journey.Route;
 import io.quiesce.scenario.engines.Forked;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -41,24 +43,26 @@ class RunsBench {
     Path directory;
 
     @Test
-    void answersWithinAThirdOfASecondOnAnH2File() throws SQLException {
+    void answersWithinAThirdOfASecondOnAnH2File() throws IOException, SQLException {
         measure(Store.H2);
     }
 
     @Test
-    void answersWithinAThirdOfASecondOnPostgresql() throws SQLException {
+    void answersWithinAThirdOfASecondOnPostgresql() throws IOException, SQLException {
         measure(Store.POSTGRESQL);
     }
 
-    private void measure(Store store) throws SQLException {
+    private void measure(Store store) throws IOException, SQLException {
         try (CrashScenario voyage = new CrashScenario(directory, someOfEach(), Plan.unharmed(store))) {
             assertThat(voyage.go().faults()).isEmpty();
             String run = fill(voyage, store, FEW_RUNS).get(0);
+            Supplier<Forked> engineWithFew = voyage.snapshot();
+            List<String> runs = fill(voyage, store, RUNS);
+            // Both sizes are measured now, because the machine's speed can drift during the long fill.
             Map<String, Double> withFew;
-            try (Forked engine = voyage.oneMoreEngine()) {
+            try (Forked engine = engineWithFew.get()) {
                 withFew = medians(engine.awaitPort(), run);
             }
-            List<String> runs = fill(voyage, store, RUNS);
             try (Forked engine = voyage.oneMoreEngine()) {
                 Growth growth = new Growth(withFew, medians(engine.awaitPort(), run));
                 System.out.println(growth);

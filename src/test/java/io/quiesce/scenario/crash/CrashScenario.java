@@ -17,14 +17,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs {@link Route}s on several clusters in parallel while engines are killed. Each dead engine is replaced on the
@@ -47,6 +50,7 @@ public final class CrashScenario implements AutoCloseable {
     private final Path events;
     private final Path permit;
     private final Random random;
+    private final Optional<Postgres> postgres;
     private final String database;
     private final Map<String, Forked> engines = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
@@ -92,9 +96,8 @@ public final class CrashScenario implements AutoCloseable {
         this.events = directory.resolve("events");
         this.permit = directory.resolve("permit");
         this.random = new Random(plan.seed());
-        this.database = plan.store() == Store.H2
-                ? Forked.database(directory)
-                : Postgres.empty().url();
+        this.postgres = plan.store() == Store.H2 ? Optional.empty() : Optional.of(Postgres.empty());
+        this.database = postgres.map(Postgres::url).orElse(Forked.database(directory));
         this.lab = Forked.lab(directory, PACE);
         int port = lab.awaitPort();
         routes.forEach(route -> travellers.add(new Traveller(route, new LabHosts(port, route.cluster()))));
@@ -414,7 +417,23 @@ public final class CrashScenario implements AutoCloseable {
 
     /** Starts an unharmed engine after the voyage. It lives long enough to profit from the optimising compiler. */
     public Forked oneMoreEngine() {
-        return Forked.engineOn(directory, database, List.of("-XX:TieredStopAtLevel=4"), List.of());
+        return unharmedEngine(directory, database);
+    }
+
+    /** Copies the stored data while no engine runs. The result starts {@link #oneMoreEngine} on that copy. */
+    public Supplier<Forked> snapshot() throws IOException {
+        Path copy = Files.createTempDirectory(directory, "snapshot");
+        Files.createSymbolicLink(copy.resolve("lab"), directory.resolve("lab"));
+        FileSystemUtils.copyRecursively(directory.resolve("data"), copy.resolve("data"));
+        if (postgres.isEmpty()) {
+            Files.copy(directory.resolve("db.mv.db"), copy.resolve("db.mv.db"));
+        }
+        String url = postgres.map(original -> original.copy().url()).orElse(Forked.database(copy));
+        return () -> unharmedEngine(copy, url);
+    }
+
+    private static Forked unharmedEngine(Path folder, String url) {
+        return Forked.engineOn(folder, url, List.of("-XX:TieredStopAtLevel=4"), List.of());
     }
 
     private List<String> leftInDatabase() {
