@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
+import io.quiesce.run.lease.ChildRun;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.bench.Growth;
@@ -57,13 +58,15 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         super(clock -> new TimedHosts(WARM_UP, clock));
     }
 
-    /** Notes when each host gets its reboot and its last command. */
+    /** Counts the commands, and notes when each host gets its reboot. */
     static final class TimedHosts extends ScriptedCluster {
 
         private final Map<String, Instant> rebooted = new HashMap<>();
-        private final Map<String, Instant> lastCommand = new HashMap<>();
         private final List<Integer> commandsAtReboot = new ArrayList<>();
         private int commands;
+
+        /** The turn of its only copy has to look for the application on every host, so these count only in total. */
+        private int applicationProbes;
 
         TimedHosts(int size, Clock clock) {
             super("of-" + size, clock, nodeNames(size).toArray(String[]::new));
@@ -72,9 +75,12 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
 
         @Override
         public synchronized CommandResult run(Target target, Command command) {
-            commands++;
+            if (command.line().contains("ledger status")) {
+                applicationProbes++;
+            } else {
+                commands++;
+            }
             String node = target.node();
-            lastCommand.put(node, timeOn(node));
             if (command.line().contains("shutdown -r now")) {
                 if (rebooted.putIfAbsent(node, timeOn(node)) == null) {
                     commandsAtReboot.add(commands);
@@ -91,10 +97,11 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
                     .orElseThrow();
         }
 
-        /** From the last command on a host to the reboot of the next, sorted. A wait that the story skips counts. */
-        synchronized List<Long> millisBetweenHosts() {
+        /** From the end of a host's run to the reboot of the next, sorted. A wait that the story skips counts. */
+        synchronized List<Long> millisBetweenHosts(List<ChildRun> runs) {
+            List<Instant> ended = runs.stream().map(ChildRun::endedAt).sorted().toList();
             return IntStream.range(1, nodes().size())
-                    .mapToObj(i -> Duration.between(lastCommand.get(nodes().get(i - 1)), rebooted.get(nodes().get(i)))
+                    .mapToObj(i -> Duration.between(ended.get(i - 1), rebooted.get(nodes().get(i)))
                             .toMillis())
                     .sorted()
                     .toList();
@@ -140,7 +147,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         assertThat(growth.usual().keySet())
                 .allSatisfy(figure -> assertThat(growth.of(figure)).as(figure).isLessThan(MAX_GROWTH));
         assertThat(growth.of(OF_TURN)).isLessThanOrEqualTo(1);
-        assertThat(growth.larger().get(BETWEEN)).isLessThan(MAX_BETWEEN_MILLIS);
+        assertThat(growth.larger().get(BETWEEN)).isStrictlyBetween(0.0, MAX_BETWEEN_MILLIS);
     }
 
     private Map<String, Double> measure(int size) {
@@ -163,11 +170,12 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         }
         run.endsAt(DONE);
         figures.put("all reboots, processor s", processorSeconds() - begun);
-        List<Long> between = hosts.millisBetweenHosts();
+        List<Long> between = hosts.millisBetweenHosts(children(run, false));
         figures.put(BETWEEN, (double) between.get(between.size() / 2));
         figures.put("between two hosts, longest, ms", (double) between.get(between.size() - 1));
         figures.put(OF_TURN, (double) hosts.commandsOfTurn());
         figures.put("commands", (double) hosts.commands);
+        figures.put("probes of the application", (double) hosts.applicationProbes);
         assertThat(series(run).turns(TurnState.DONE)).hasSize(size);
         figures.put("database at the end, KiB", databaseKiB() - before);
         request(run, "", "the page", figures);
