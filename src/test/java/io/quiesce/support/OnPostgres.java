@@ -1,12 +1,19 @@
 package io.quiesce.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 
@@ -22,13 +29,18 @@ import org.springframework.test.context.ContextConfiguration;
 @DirtiesContext
 public @interface OnPostgres {
 
-    /** Makes the database when the application starts. */
+    /** Makes the database. It goes first, because the product's own initializer fixes the URL that it finds. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
     final class Database implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
         @Override
         public void initialize(ConfigurableApplicationContext context) {
             TestPropertyValues.of("spring.datasource.url=" + Postgres.empty().url())
                     .applyTo(context);
+            ApplicationListener<ContextRefreshedEvent> check = started -> assertThat(
+                            context.getBean(HikariDataSource.class).getJdbcUrl())
+                    .startsWith("jdbc:postgresql:");
+            context.addApplicationListener(check);
         }
     }
 }
