@@ -112,10 +112,12 @@ public final class AuditSearch {
         return tabs;
     }
 
+    /** Reads no further walk once the count exceeds {@link #MAX_COUNTED}. */
     private static long count(Stream<IndexWalk> walks) {
         return walks.flatMap(walk -> walk.ahead().stream())
                 .map(Position::no)
                 .distinct()
+                .limit(MAX_COUNTED + 1L)
                 .count();
     }
 

@@ -1,9 +1,11 @@
 package io.quiesce.web.auditlog;
 
 import io.quiesce.record.audit.AuditKind;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -21,17 +23,24 @@ record RunsByReason(Map<String, List<String>> byWord) {
     static RunsByReason find(JdbcClient jdbc, AuditQuery query) {
         Map<String, List<String>> byWord = new HashMap<>();
         String sql =
-                "select run_id from audit_event where kind = ? and comment_text ilike ? escape '!' order by kind desc, no desc limit "
+                "select run_id from audit_event where kind = ? and comment_text like ? and comment_text ilike ? escape '!' order by kind desc, no desc limit "
                         + MAX_RUNS;
         for (String word : query.words()) {
             byWord.put(
                     word,
                     jdbc.sql(sql)
-                            .params(AuditKind.RUN_STARTED.value(), pattern(word))
+                            .params(AuditKind.RUN_STARTED.value(), pattern(longestNumber(word)), pattern(word))
                             .query((row, index) -> row.getString(1))
                             .list());
         }
         return new RunsByReason(byWord);
+    }
+
+    /** Digits have no case, so {@code like} can rule out most reasons for a ticket. It is much cheaper than {@code ilike}. */
+    private static String longestNumber(String word) {
+        return Stream.of(word.split("\\D+"))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
     }
 
     /** Returns the pattern for {@code ilike}, with {@code !} as its escape character. */

@@ -156,6 +156,7 @@ class AuditBench {
                                 .get(number % 4));
         searches.put("forced", number -> "forced=yes&to=" + day.apply(number));
         searches.put("a rare word", number -> "text=CHG-" + (9_999 - number));
+        searches.put("an absent word without digits", number -> "text=absent" + (char) ('a' + number));
         searches.put("a common word", number -> "text=the&to=" + day.apply(number));
         searches.put("forced, in a cluster", number -> "forced=yes&cluster=cluster-" + number % 10);
         searches.put("a person in a cluster", number -> "person=operator&cluster=cluster-" + number % 11);

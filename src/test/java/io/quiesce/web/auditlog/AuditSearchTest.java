@@ -139,6 +139,20 @@ class AuditSearchTest {
         assertThat(texts("person", "olga", "cluster", "edge", "text", "ask")).containsExactly("asked");
     }
 
+    @Test
+    void theIdOfARunStaysTextInTheQuery() {
+        String run = "it's ? 100% \\";
+        record(
+                3,
+                AuditEvent.of(AuditKind.RUN_STARTED, "olga", "start")
+                        .withRun(run)
+                        .withComment("CHG-7/b2"));
+        record(2, AuditEvent.of(AuditKind.DECISION, "olga", "own").withRun(run));
+        record(1, AuditEvent.of(AuditKind.DECISION, "olga", "other").withRun("run-2"));
+
+        assertThat(texts("text", "chg-7/B2")).containsExactly("own", "start");
+    }
+
     private static AuditEvent event(AuditKind kind, String person, String text, String cluster, String node) {
         return AuditEvent.of(kind, person, text).withCluster(cluster).withNode(node);
     }
