@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -64,9 +65,11 @@ public final class AuditSearch {
     public Found page(AuditQuery asked) {
         Optional<Instant> since = searchLimit(asked);
         RunsByReason runs = RunsByReason.find(jdbc, asked);
+        AuditQuery searched = since.map(asked::since).orElse(asked);
+        RunsByReason ofPeriod =
+                runs.areMany() ? runsOfShortPeriod(searched).map(runs::among).orElse(runs) : runs;
         Supplier<List<IndexWalk>> matches = () -> {
-            List<IndexWalk> all = new ArrayList<>(
-                    IndexWalk.overMatches(jdbc, since.map(asked::since).orElse(asked), runs));
+            List<IndexWalk> all = new ArrayList<>(IndexWalk.overMatches(jdbc, searched, ofPeriod));
             since.ifPresent(any -> all.addAll(IndexWalk.overRuns(jdbc, asked, runs)));
             return all;
         };
@@ -92,13 +95,27 @@ public final class AuditSearch {
         if (query.has("whole") || !query.has("text")) {
             return Optional.empty();
         }
-        return jdbc.sql("select happened_at from audit_event where happened_at >= ? and happened_at < ?"
-                        + " order by happened_at desc limit 1 offset " + RECENT)
-                .param(query.from().orElse(Instant.EPOCH).atOffset(ZoneOffset.UTC))
-                .param(query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")).atOffset(ZoneOffset.UTC))
+        return newestOfPeriod("happened_at", query, 1, RECENT)
                 .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
                 .optional()
                 .filter(limit -> count(IndexWalk.overCandidates(jdbc, query).stream()) > MAX_COUNTED);
+    }
+
+    /** H2 compares each entry with each run of a word, so it pays to leave out the runs of other periods. */
+    private Optional<Set<String>> runsOfShortPeriod(AuditQuery query) {
+        int tooMany = 2 * RECENT;
+        List<String> runs = newestOfPeriod("run_id", query, tooMany, 0)
+                .query((row, index) -> row.getString(1))
+                .list();
+        return runs.size() < tooMany ? Optional.of(Set.copyOf(runs)) : Optional.empty();
+    }
+
+    private JdbcClient.StatementSpec newestOfPeriod(String column, AuditQuery query, int limit, int offset) {
+        return jdbc.sql(
+                        "select %s from audit_event where happened_at >= ? and happened_at < ? order by happened_at desc limit %s offset %s"
+                                .formatted(column, limit, offset))
+                .param(query.from().orElse(Instant.EPOCH).atOffset(ZoneOffset.UTC))
+                .param(query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")).atOffset(ZoneOffset.UTC));
     }
 
     private static List<Tab> tabs(List<IndexWalk> walks) {

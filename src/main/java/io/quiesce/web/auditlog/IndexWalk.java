@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -130,21 +129,13 @@ final class IndexWalk {
     private void checkWords(AuditQuery query, RunsByReason runs) {
         for (String word : query.words()) {
             String pattern = RunsByReason.pattern(word);
-            String ofRuns =
-                    runs.of(word).isEmpty() ? "" : " or run_id || '' in (%s)".formatted(literals(runs.of(word)));
+            List<Object> parameters = new ArrayList<>(List.of(pattern, pattern, pattern, word));
+            parameters.addAll(runs.of(word));
             where(
-                    "(text ilike ? escape '!' or comment_text ilike ? escape '!' or details ilike ? escape '!' or run_id || '' = ?%s)"
-                            .formatted(ofRuns),
-                    pattern,
-                    pattern,
-                    pattern,
-                    word);
+                    "(text ilike ? escape '!' or comment_text ilike ? escape '!' or details ilike ? escape '!' or run_id || '' in (?%s))"
+                            .formatted(", ?".repeat(runs.of(word).size())),
+                    parameters.toArray());
         }
-    }
-
-    /** H2 keeps literals in a set, but compares each row with every parameter. The engine generates these ids. */
-    private static String literals(List<String> runs) {
-        return runs.stream().map(run -> "'" + run.replace("'", "''") + "'").collect(Collectors.joining(", "));
     }
 
     private void where(String condition, Object... parameters) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -46,6 +47,16 @@ record RunsByReason(Map<String, List<String>> byWord) {
     /** Returns the pattern for {@code ilike}, with {@code !} as its escape character. */
     static String pattern(String word) {
         return "%" + word.replaceAll("[!%_]", "!$0") + "%";
+    }
+
+    boolean areMany() {
+        return byWord.values().stream().anyMatch(runs -> runs.size() > FEW);
+    }
+
+    RunsByReason among(Set<String> wanted) {
+        Map<String, List<String>> left = new HashMap<>(byWord);
+        left.replaceAll((word, runs) -> runs.stream().filter(wanted::contains).toList());
+        return new RunsByReason(left);
     }
 
     List<String> of(String word) {

@@ -140,17 +140,20 @@ class AuditSearchTest {
     }
 
     @Test
-    void theIdOfARunStaysTextInTheQuery() {
-        String run = "it's ? 100% \\";
-        record(
-                3,
-                AuditEvent.of(AuditKind.RUN_STARTED, "olga", "start")
-                        .withRun(run)
-                        .withComment("CHG-7/b2"));
-        record(2, AuditEvent.of(AuditKind.DECISION, "olga", "own").withRun(run));
-        record(1, AuditEvent.of(AuditKind.DECISION, "olga", "other").withRun("run-2"));
+    void aWordOfManyReasonsFindsTheEventsOfThoseRunsInShortAndLongPeriods() {
+        fill(600);
+        jdbc.sql("update audit_event set kind = 'run-started', run_id = 'run-' || no, comment_text = 'Patch-7/b22'")
+                .update();
+        record(2, AuditEvent.of(AuditKind.DECISION, "olga", "own").withRun("run-5"));
+        record(1, AuditEvent.of(AuditKind.DECISION, "olga", "other").withRun("run-0"));
 
-        assertThat(texts("text", "chg-7/B2")).containsExactly("own", "start");
+        assertThat(texts("text", "patch-7/B22", "to", "2027-01-12T11:30")).containsExactly("own");
+
+        jdbc.sql("update audit_event set happened_at = happened_at - interval '1' day")
+                .update();
+        fill(2 * AuditSearch.RECENT);
+
+        assertThat(texts("text", "patch", "kind", "decisions", "whole", "yes")).containsExactly("own");
     }
 
     private static AuditEvent event(AuditKind kind, String person, String text, String cluster, String node) {
