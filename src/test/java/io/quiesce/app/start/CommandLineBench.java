@@ -3,46 +3,61 @@ package io.quiesce.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import java.lang.management.ManagementFactory;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Locale;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures the commands that need no server, from the launch of the jar to its exit. The median of three counts. */
+/**
+ * Compares the commands that need no server with those of 1.0.0, whose jar {@code -Drelease} names. The two jars take
+ * turns, and the medians count. {@code StartBench} does the same for {@code lint}.
+ */
 class CommandLineBench {
+
+    private static final int ROUNDS = 5;
+
+    /** A command may take 2 s on a machine on which the {@code check} of 1.0.0 takes 1.5 s. */
+    private static final double MAX_RATIO = 2 / 1.5;
 
     @TempDir
     Path folder;
 
     @ParameterizedTest
     @CsvSource({
-        "2, 0, --version",
-        "2, 0, --help",
-        "2, 0, check --inventory inventory/sample.yml",
-        "2, 1, inventory import src/test/resources/ansible/list.json --force --output OUTPUT",
-        "5, 0, lint ."
+        "0, --version",
+        "0, --help",
+        "0, check --inventory inventory/sample.yml",
+        "1, inventory import src/test/resources/ansible/list.json --force --output OUTPUT"
     })
-    void answersInTime(int seconds, int exitCode, String line) throws Exception {
-        double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+    void answersAboutAsFastAsTheRelease(int exitCode, String line) throws Exception {
+        assumeThat(System.getProperty("release")).as("-Drelease").isNotNull();
         String[] args = line.replace("OUTPUT", folder.resolve("inventory.yml").toString())
                 .split(" ");
-        List<Duration> times = new ArrayList<>();
-        while (times.size() < 3) {
-            PackagedJar.Call call = PackagedJar.call(Path.of("."), args);
-            assertThat(call.exitCode()).as(call.output()).isEqualTo(exitCode);
-            times.add(call.took());
-        }
-        Duration median = times.stream().sorted().toList().get(1);
-        Duration limit = Duration.ofSeconds(seconds);
-        System.out.printf("%s: %d ms at load %.1f%n", line, median.toMillis(), load);
+        double[] before = new double[ROUNDS];
+        double[] now = new double[ROUNDS];
 
-        if (median.compareTo(limit) > 0) {
-            assumeThat(load).as("the load; the limit is for two idle cores").isLessThan(2);
+        for (int round = 0; round < ROUNDS; round++) {
+            before[round] = seconds(Path.of(System.getProperty("release")), exitCode, args);
+            now[round] = seconds(Path.of(System.getProperty("packagedJar")), exitCode, args);
         }
-        assertThat(median).isLessThanOrEqualTo(limit);
+
+        double ratio = median(now) / median(before);
+        System.out.printf(Locale.ROOT, "%-12s %6.2f s %6.2f s %5.2f%n", args[0], median(before), median(now), ratio);
+        assertThat(ratio).isLessThanOrEqualTo(MAX_RATIO);
+    }
+
+    /** Each jar reads the files of its own clone. */
+    private static double seconds(Path jar, int exitCode, String... args) throws IOException, InterruptedException {
+        Path absolute = jar.toAbsolutePath();
+        PackagedJar.Call call = PackagedJar.call(absolute, absolute.getParent().getParent(), args);
+        assertThat(call.exitCode()).as(call.output()).isEqualTo(exitCode);
+        return call.took().toMillis() / 1e3;
+    }
+
+    private static double median(double[] seconds) {
+        return Arrays.stream(seconds).sorted().toArray()[ROUNDS / 2];
     }
 }

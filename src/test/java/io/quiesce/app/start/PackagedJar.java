@@ -19,10 +19,12 @@ final class PackagedJar {
     private PackagedJar() {}
 
     static Call call(Path folder, String... args) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-jar",
-                System.getProperty("packagedJar")));
+        return call(Path.of(System.getProperty("packagedJar")), folder, args);
+    }
+
+    static Call call(Path jar, Path folder, String... args) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar", jar.toString()));
         line.addAll(List.of(args));
         Path output = Files.createTempFile("quiesce-", ".log");
         long begunNanos = System.nanoTime();

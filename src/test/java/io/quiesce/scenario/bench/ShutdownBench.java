@@ -19,10 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** How long the application takes to start, what memory it needs, and where a shutdown of the lab spends its time. */
+/** What memory the application needs, and where a shutdown of the lab spends its time. {@code StartBench} limits the start. */
 class ShutdownBench {
 
-    private static final Duration MAX_START = Duration.ofSeconds(20);
     private static final OperatingSystemMXBean MACHINE = ManagementFactory.getOperatingSystemMXBean();
     private static final double LARGEST_OWN_SHARE = 0.15;
 
@@ -30,7 +29,7 @@ class ShutdownBench {
     Path directory;
 
     @Test
-    void startsSoonFitsIntoItsHeapAndLeavesTheTimeToTheHosts() {
+    void fitsIntoItsHeapAndLeavesTheTimeToTheHosts() {
         double load = MACHINE.getSystemLoadAverage();
         Duration start;
         Duration startOnProcessor;
@@ -109,7 +108,6 @@ class ShutdownBench {
         assumeThat(load)
                 .as("the load of the machine; more than twice its cores and the figures are not its own")
                 .isLessThan(2 * MACHINE.getAvailableProcessors());
-        assertThat(start).as("start").isLessThan(MAX_START);
         assertThat(second.ownOfAll()).as("share of Quiesce itself").isLessThan(LARGEST_OWN_SHARE);
     }
 
