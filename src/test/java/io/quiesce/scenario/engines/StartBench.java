@@ -35,13 +35,8 @@ class StartBench {
     private static final String IDLING = "idle engine: processor time";
     private static final String SERVICE = "Debian service, later start: until ready";
     private static final String LINT = "lint of the shipped runbooks";
-
-    /**
-     * The first three only guard what has been reached. Their aims of 0.6, 0.45 and 0.4 are missed, and
-     * {@code docs/development/performance.md} has the profile that says why.
-     */
     private static final Map<String, Double> LIMITS =
-            Map.of(READY, 0.8, PROCESSOR, 0.6, IDLING, 0.85, SERVICE, 0.45, LINT, 0.8);
+            Map.of(READY, 0.6, PROCESSOR, 0.45, IDLING, 0.4, SERVICE, 0.45, LINT, 0.8);
 
     @TempDir
     Path scratch;
