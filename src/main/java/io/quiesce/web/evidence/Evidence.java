@@ -49,6 +49,14 @@ public final class Evidence {
             from command c"""
                     .formatted(ACTS);
 
+    private static final String SIZES =
+            """
+            select octet_length(input) + (select coalesce(sum(o.bytes), 0) from command_output o where o.command_no = c.no)
+            from command c""";
+
+    /** A batch of whole commands ends with the one that takes it past this size. */
+    private static final long BYTES_AT_ONCE = 4 << 20;
+
     /** Longer than any stored output. H2 rejects a length near the largest integer. */
     private static final int ALL_CHARACTERS = 100_000_000;
 
@@ -148,11 +156,25 @@ public final class Evidence {
         return withOutputs(sent, FIRST_CHARACTERS);
     }
 
-    /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
+    /**
+     * Returns the next commands after number {@code after}, the oldest first, with their whole stored output. It returns
+     * fewer than {@code atMost} if they are large, so only an empty list marks the end.
+     */
     public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
-        List<ListedCommand> sent = jdbc.sql(COMMANDS + " where root_id = ? and no > ? order by root_id, no fetch first "
-                        + atMost + " rows only")
-                .params(runId, after)
+        String next = " where root_id = ? and no > ? order by root_id, no fetch first ? rows only";
+        List<Long> sizes = jdbc.sql(SIZES + next)
+                .params(runId, after, atMost)
+                .query((row, index) -> row.getLong(1))
+                .list();
+        int count = 0;
+        for (long bytes = 0; count < sizes.size() && bytes < BYTES_AT_ONCE; count++) {
+            bytes += sizes.get(count);
+        }
+        if (count == 0) {
+            return List.of();
+        }
+        List<ListedCommand> sent = jdbc.sql(COMMANDS + next)
+                .params(runId, after, count)
                 .query((row, index) -> command(row, names))
                 .list();
         return withOutputs(sent, ALL_CHARACTERS);
@@ -279,9 +301,10 @@ public final class Evidence {
 
     /** Returns the distinct standard inputs and scripts of a run's commands. */
     public List<ExportedInput> inputs(String runId) {
+        // appending '' makes PostgreSQL decompress each input once, and not for each comparison
         return jdbc.sql(
                         """
-                        select distinct input from command where root_id = :root and input <> ''
+                        select distinct input || '' from command where root_id = :root and input <> ''
                         union all
                         select text from script_text
                         where sha256 in (select script_sha256 from command where root_id = :root)""")

@@ -36,8 +36,7 @@ public final class RunExportReader {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    /** Commands read per batch. Each may have a megabyte of both standard output and standard error. */
-    private static final int AT_ONCE = 10;
+    private static final int AT_ONCE = 200;
 
     private final RunReader reader;
     private final RunList runs;
@@ -145,9 +144,8 @@ public final class RunExportReader {
     /** Reads each batch only when the iteration reaches it. */
     private Iterator<ListedCommand> allCommands(String runId, UnaryOperator<String> names) {
         List<ListedCommand> first = evidence.commandsInFull(runId, -1, AT_ONCE, names);
-        UnaryOperator<List<ListedCommand>> following = batch -> batch.size() < AT_ONCE
-                ? List.of()
-                : evidence.commandsInFull(runId, batch.get(AT_ONCE - 1).no(), AT_ONCE, names);
+        UnaryOperator<List<ListedCommand>> following = batch ->
+                evidence.commandsInFull(runId, batch.get(batch.size() - 1).no(), AT_ONCE, names);
         return Stream.iterate(first, batch -> !batch.isEmpty(), following)
                 .flatMap(List::stream)
                 .iterator();

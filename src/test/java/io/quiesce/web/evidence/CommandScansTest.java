@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A few commands cost a few rows, however many commands their run and the other runs have. */
 class CommandScansTest {
@@ -23,6 +24,8 @@ class CommandScansTest {
                 insert into command (no, command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at)
                 select x, x, 'run-' || mod(x, 20), 'work', 'step', 'operator', 'db', 'db-1', 'read', 'uptime', '', now()
                 from system_range(1, 4000);
+                insert into command_output (command_no, stream, text, bytes, sha256)
+                select no, 'out', 'cut', 3000000, '' from command where root_id = 'run-8';
                 analyze""");
     }
 
@@ -34,6 +37,17 @@ class CommandScansTest {
                 .containsExactly(47L, 67L, 87L));
 
         assertThat(scanned).isBetween(3L, 20L);
+    }
+
+    @Test
+    void largeOutputsEndABatchEarly() {
+        Evidence evidence = new Evidence(JdbcClient.create(DATABASE), null, null);
+
+        assertThat(evidence.commandsInFull("run-8", -1, 100, step -> step))
+                .extracting(ListedCommand::no)
+                .containsExactly(8L, 28L);
+        assertThat(evidence.commandsInFull("run-7", -1, 100, step -> step)).hasSize(100);
+        assertThat(evidence.commandsInFull("run-7", 3987, 100, step -> step)).isEmpty();
     }
 
     @Test
