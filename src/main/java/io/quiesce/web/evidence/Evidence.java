@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -151,7 +152,7 @@ public final class Evidence {
                 .param("root", runId)
                 .param("before", before)
                 .params(query.parameters())
-                .query((row, index) -> command(row, names))
+                .query(commandRows(names))
                 .list();
         return withOutputs(sent, FIRST_CHARACTERS);
     }
@@ -175,7 +176,7 @@ public final class Evidence {
         }
         List<ListedCommand> sent = jdbc.sql(COMMANDS + next)
                 .params(runId, after, count)
-                .query((row, index) -> command(row, names))
+                .query(commandRows(names))
                 .list();
         return withOutputs(sent, ALL_CHARACTERS);
     }
@@ -214,7 +215,14 @@ public final class Evidence {
                 .list();
     }
 
-    private static ListedCommand command(ResultSet row, UnaryOperator<String> names) throws SQLException {
+    /** Hashes each input once, although many commands send the same program. */
+    private static RowMapper<ListedCommand> commandRows(UnaryOperator<String> names) {
+        Map<String, InputDigest> digests = new HashMap<>();
+        return (row, index) -> command(row, inputDigest(row, digests), names);
+    }
+
+    private static ListedCommand command(ResultSet row, @Nullable InputDigest input, UnaryOperator<String> names)
+            throws SQLException {
         Instant sent = row.getTimestamp("sent_at").toInstant();
         Timestamp end = row.getTimestamp("ended_at");
         Instant ended = end == null ? null : end.toInstant();
@@ -228,7 +236,7 @@ public final class Evidence {
                 row.getBoolean("is_change"),
                 row.getString("line"),
                 row.getString("sentence"),
-                inputDigest(row),
+                input,
                 row.getString("person"),
                 sent,
                 ended,
@@ -240,14 +248,19 @@ public final class Evidence {
                 null);
     }
 
-    private static @Nullable InputDigest inputDigest(ResultSet row) throws SQLException {
+    private static @Nullable InputDigest inputDigest(ResultSet row, Map<String, InputDigest> known)
+            throws SQLException {
         String script = row.getString("script_sha256");
         if (script != null) {
             return new InputDigest(row.getLong("script_bytes"), script);
         }
         String text = row.getString("input");
+        return text.isEmpty() ? null : known.computeIfAbsent(text, Evidence::digest);
+    }
+
+    private static InputDigest digest(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return text.isEmpty() ? null : new InputDigest(bytes.length, Sha256.of(bytes));
+        return new InputDigest(bytes.length, Sha256.of(bytes));
     }
 
     private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
