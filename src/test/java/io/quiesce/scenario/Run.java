@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionFactory;
 public final class Run {
 
     /** Only a broken run takes this long, even on a busy machine. */
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    public static final Duration PATIENCE = Duration.ofMinutes(4);
 
     /** Each poll is a request with a login. Faster polling would take CPU from the lab and the engine. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);

@@ -21,9 +21,6 @@ import org.openqa.selenium.By;
 @Tag(Part.PACKAGE)
 class PackageInBrowserIT {
 
-    /** The server has only just started, and polls at the pace of a real one. */
-    private static final Duration WHOLE_RUN = Duration.ofMinutes(3);
-
     @RegisterExtension
     final RealBrowser browser = new RealBrowser();
 
@@ -50,7 +47,7 @@ class PackageInBrowserIT {
         Files.writeString(
                 settings, Files.readString(settings).replace("port: 8080", "port: 0") + "quiesce.lab: true\n");
         int port = processes.own(unpacked.startService()).awaitPort();
-        Tasklist tasklist = new Tasklist(browser.driver(), port, WHOLE_RUN);
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
 
         tasklist.logIn("operator", "lab");
         tasklist.openStartForm("open-vstorage-stop-server", "ovs-lab");
@@ -67,7 +64,7 @@ class PackageInBrowserIT {
         int port = processes
                 .own(unpacked.startCommand("--server.port=0", "--quiesce.lab-pace=0.2"))
                 .awaitPort();
-        Tasklist tasklist = new Tasklist(browser.driver(), port, WHOLE_RUN);
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");
 
         shutDownUnflushedAndRestart(tasklist, new LabHosts(port, "ovs-lab"));

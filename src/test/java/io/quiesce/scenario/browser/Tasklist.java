@@ -2,7 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.quiesce.scenario.Run;
 import java.util.List;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementClickInterceptedException;
@@ -22,12 +22,13 @@ import org.openqa.selenium.support.ui.WebDriverWait;
  */
 final class Tasklist {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     /** Camunda's own elements that fail axe: unnamed icons and a pale footer. They contain nothing of ours. */
     private static final String[] OF_THE_ENGINE = {
         "[ng-click]", "[uib-dropdown-toggle]", ".main-field", ".sort-direction", ".instance-link", "footer"
     };
+
+    private static final String SHOWN =
+            "return (document.querySelector('.task-details') ?? document.body).innerText.replace(/\\s+/g, ' ')";
 
     private static final By UNCLAIM = By.cssSelector("button.unclaim");
 
@@ -36,13 +37,11 @@ final class Tasklist {
     private final WebDriverWait wait;
 
     Tasklist(RemoteWebDriver driver, int port) {
-        this(driver, port, PATIENCE);
-    }
-
-    Tasklist(RemoteWebDriver driver, int port, Duration patience) {
         this.driver = driver;
         this.url = "http://127.0.0.1:" + port + "/camunda/app/tasklist/";
-        this.wait = new WaitAcrossPages(driver, patience);
+        // one wait can span a whole run
+        this.wait = new WaitAcrossPages(driver, Run.PATIENCE);
+        wait.withMessage(() -> "Tasklist shows: " + driver.executeScript(SHOWN));
         wait.ignoreAll(List.of(
                 NoSuchElementException.class,
                 StaleElementReferenceException.class,
