@@ -1,5 +1,6 @@
 package io.quiesce.web.history;
 
+import io.quiesce.core.database.EngineViews;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
@@ -17,24 +18,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Reads the runbooks that people can start, and their ends, from the deployed diagrams. Thread-safe. */
 @Component
 public final class StartableRunbooks {
 
+    private static final String LATEST =
+            """
+            select id, process, coalesce(name, process) from %1$s d
+            where is_startable and tenant is null and (process, version) in
+                (select process, max(version) from %1$s o where tenant is null group by process)
+            order by id"""
+                    .formatted(EngineViews.DEFINITIONS);
+
+    private record Definition(String id, String key, String name) {}
+
+    private final JdbcClient jdbc;
     private final RepositoryService repository;
     private final IdentityService identity;
 
     /** Caches runbooks by definition id. A definition never changes. */
     private final Map<String, StartableRunbook> byDefinition = new ConcurrentHashMap<>();
 
-    StartableRunbooks(RepositoryService repository, IdentityService identity) {
+    StartableRunbooks(JdbcClient jdbc, RepositoryService repository, IdentityService identity) {
+        this.jdbc = jdbc;
         this.repository = repository;
         this.identity = identity;
     }
@@ -42,17 +55,14 @@ public final class StartableRunbooks {
     /** Returns the runbooks that can be started in Tasklist, sorted by name. */
     public List<StartableRunbook> runbooks() {
         return Visitor.bypassingRights(identity, () -> definitions().stream()
-                .map(definition -> byDefinition.computeIfAbsent(definition.getId(), any -> runbook(definition)))
+                .map(definition -> byDefinition.computeIfAbsent(definition.id(), any -> runbook(definition)))
                 .sorted(Comparator.comparing(StartableRunbook::name))
                 .toList());
     }
 
-    private List<ProcessDefinition> definitions() {
-        return repository
-                .createProcessDefinitionQuery()
-                .withoutTenantId()
-                .latestVersion()
-                .startableInTasklist()
+    private List<Definition> definitions() {
+        return jdbc.sql(LATEST)
+                .query((row, index) -> new Definition(row.getString(1), row.getString(2), row.getString(3)))
                 .list();
     }
 
@@ -60,7 +70,7 @@ public final class StartableRunbooks {
         return new RunbookEnds(runbooks());
     }
 
-    private StartableRunbook runbook(ProcessDefinition definition) {
+    private StartableRunbook runbook(Definition definition) {
         BpmnModelInstance model = model(definition);
         List<RunbookEnd> ends = new ArrayList<>();
         for (EndEvent end : model.getModelElementsByType(EndEvent.class)) {
@@ -71,16 +81,16 @@ public final class StartableRunbooks {
                 ends.add(end(end));
             }
         }
-        String key = definition.getKey();
+        String key = definition.key();
         Optional<Process> process = model.getModelElementsByType(Process.class).stream()
                 .filter(each -> each.getId().equals(key))
                 .findFirst();
         Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.filled(found, "needsNode"));
-        String name = Objects.requireNonNullElse(definition.getName(), key);
         RunbookAction action = new RunbookAction(
                 process.flatMap(found -> ExtensionProperty.filled(found, "action")),
                 process.flatMap(found -> ExtensionProperty.filled(found, "nodeAction")));
-        return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")), action);
+        return new StartableRunbook(
+                key, definition.name(), purpose(process), ends, needsNode.equals(Optional.of("on")), action);
     }
 
     private static RunbookEnd end(EndEvent end) {
@@ -108,11 +118,11 @@ public final class StartableRunbooks {
     }
 
     /** Avoids the engine's parser, which would load any schema that an old diagram refers to. */
-    private BpmnModelInstance model(ProcessDefinition definition) {
-        try (InputStream diagram = repository.getProcessModel(definition.getId())) {
+    private BpmnModelInstance model(Definition definition) {
+        try (InputStream diagram = repository.getProcessModel(definition.id())) {
             return DiagramText.read(FileText.of(diagram.readAllBytes()).text());
         } catch (IOException e) {
-            throw new UncheckedIOException("the diagram " + definition.getId() + " cannot be read", e);
+            throw new UncheckedIOException("the diagram " + definition.id() + " cannot be read", e);
         }
     }
 }
