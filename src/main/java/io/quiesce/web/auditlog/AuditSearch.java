@@ -3,6 +3,7 @@ package io.quiesce.web.auditlog;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditCategory;
 import io.quiesce.record.audit.AuditEntry;
+import io.quiesce.record.audit.IndexOfReasons;
 import io.quiesce.web.auditlog.IndexWalk.Position;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -12,10 +13,12 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -56,15 +59,17 @@ public final class AuditSearch {
     }
 
     private final JdbcClient jdbc;
+    private final List<String> reasons;
 
-    AuditSearch(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    AuditSearch(JdbcTemplate database) {
+        this.jdbc = JdbcClient.create(database);
+        this.reasons = Objects.requireNonNull(database.execute(IndexOfReasons::conditions));
     }
 
     /** @throws RequestRefused if the search continues after an entry that does not exist */
     public Found page(AuditQuery asked) {
         Optional<Instant> since = searchLimit(asked);
-        RunsByReason runs = RunsByReason.find(jdbc, asked);
+        RunsByReason runs = RunsByReason.find(jdbc, reasons, asked);
         AuditQuery searched = since.map(asked::since).orElse(asked);
         RunsByReason ofPeriod =
                 runs.areMany() ? runsOfShortPeriod(searched).map(runs::among).orElse(runs) : runs;
@@ -86,7 +91,8 @@ public final class AuditSearch {
      * @throws RequestRefused if the search continues after an entry that does not exist
      */
     public Supplier<List<AuditEntry>> all(AuditQuery query) {
-        List<IndexWalk> walks = shown(query, IndexWalk.overMatches(jdbc, query, RunsByReason.find(jdbc, query)));
+        List<IndexWalk> walks =
+                shown(query, IndexWalk.overMatches(jdbc, query, RunsByReason.find(jdbc, reasons, query)));
         walks.forEach(IndexWalk::ahead);
         return () -> entries(take(walks, PAGE));
     }

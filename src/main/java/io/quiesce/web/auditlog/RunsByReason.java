@@ -1,11 +1,11 @@
 package io.quiesce.web.auditlog;
 
-import io.quiesce.record.audit.AuditKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -21,16 +21,25 @@ record RunsByReason(Map<String, List<String>> byWord) {
     /** The events of this many runs are read whole, however old they are. A large series has a run for each node. */
     private static final int FEW = 500;
 
-    static RunsByReason find(JdbcClient jdbc, AuditQuery query) {
+    private static final String NEWEST =
+            """
+            (select no, run_id from audit_event
+            where %s and comment_text like :digits and comment_text ilike :word escape '!'
+            order by kind desc, no desc limit %s)""";
+
+    /** @param indexed the conditions of the indexes that hold the reasons */
+    static RunsByReason find(JdbcClient jdbc, List<String> indexed, AuditQuery query) {
         Map<String, List<String>> byWord = new HashMap<>();
-        String sql =
-                "select run_id from audit_event where kind = ? and comment_text like ? and comment_text ilike ? escape '!' order by kind desc, no desc limit "
-                        + MAX_RUNS;
+        String sql = indexed.stream()
+                .map(condition -> NEWEST.formatted(condition, MAX_RUNS))
+                .collect(Collectors.joining(
+                        " union all ", "select run_id from (", ") found order by no desc limit " + MAX_RUNS));
         for (String word : query.words()) {
             byWord.put(
                     word,
                     jdbc.sql(sql)
-                            .params(AuditKind.RUN_STARTED.value(), pattern(longestNumber(word)), pattern(word))
+                            .param("digits", pattern(longestNumber(word)))
+                            .param("word", pattern(word))
                             .query((row, index) -> row.getString(1))
                             .list());
         }

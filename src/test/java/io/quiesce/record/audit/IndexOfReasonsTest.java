@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.record.transcript.TestRows;
 import java.time.Clock;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -16,7 +15,8 @@ class IndexOfReasonsTest {
 
     @Test
     void h2FindsAStoredReasonInTheIndex() {
-        DataSource database = TestRows.migratedDatabase();
+        DataSource database = TestRows.emptyDatabase();
+        TestRows.migrate(database, "69");
         JdbcClient jdbc = JdbcClient.create(database);
         AuditInMemory.log(database, Clock.systemUTC())
                 .record(AuditEvent.of(AuditKind.RUN_STARTED, "olga", "start")
@@ -24,15 +24,7 @@ class IndexOfReasonsTest {
                         .withComment("CHG-7" + " long".repeat(790)));
         assertThat(TestRows.text(jdbc, "explain " + SEARCH)).doesNotContain("AUDIT_EVENT_REASONS");
 
-        Flyway.configure()
-                .dataSource(database)
-                .table("later_migrations")
-                .baselineOnMigrate(true)
-                .baselineVersion("69")
-                .target("70")
-                .javaMigrations(new IndexOfReasons())
-                .load()
-                .migrate();
+        TestRows.migrate(database, "70");
 
         assertThat(TestRows.text(jdbc, "explain " + SEARCH)).contains("AUDIT_EVENT_REASONS");
         assertThat(TestRows.texts(jdbc, SEARCH)).containsExactly("run-1");

@@ -1,5 +1,6 @@
 package io.quiesce.record.transcript;
 
+import io.quiesce.record.audit.IndexOfReasons;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -42,7 +43,7 @@ public final class TestRows {
     public static void migrate(DataSource database, String version) {
         Flyway.configure()
                 .dataSource(database)
-                .javaMigrations(new WordsOfEarlierRuns())
+                .javaMigrations(new WordsOfEarlierRuns(), new IndexOfReasons())
                 .target(version)
                 .load()
                 .migrate();

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class AuditSearchTest {
@@ -30,7 +32,7 @@ class AuditSearchTest {
 
     private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final AuditSearch search = new AuditSearch(jdbc);
+    private final AuditSearch search = new AuditSearch(new JdbcTemplate(database));
 
     DataSource database() {
         return TestRows.migratedDatabase();
@@ -154,6 +156,24 @@ class AuditSearchTest {
         fill(2 * AuditSearch.RECENT);
 
         assertThat(texts("text", "patch", "kind", "decisions", "whole", "yes")).containsExactly("own");
+    }
+
+    @Test
+    void aReasonOfAnyLengthIsStoredAndFindsItsRun() {
+        for (int letters : List.of(0, 664, 665, 3_900)) {
+            // Random letters of three bytes cannot be compressed. 664 of them fill an entry of PostgreSQL's index.
+            String reason = "CHG-204 "
+                    + new String(new Random(1).ints(letters, 0x4e00, 0x9fa0).toArray(), 0, letters);
+            record(
+                    2,
+                    AuditEvent.of(AuditKind.RUN_STARTED, "olga", "start")
+                            .withRun("run-" + letters)
+                            .withComment(reason));
+            record(1, AuditEvent.of(AuditKind.DECISION, "olga", "of " + letters).withRun("run-" + letters));
+        }
+
+        assertThat(texts("text", "chg-204", "kind", "decisions"))
+                .containsExactly("of 3900", "of 665", "of 664", "of 0");
     }
 
     private static AuditEvent event(AuditKind kind, String person, String text, String cluster, String node) {
