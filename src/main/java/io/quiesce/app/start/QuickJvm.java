@@ -29,6 +29,8 @@ final class QuickJvm {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xms512m",
+                // otherwise loading the classes causes full collections
+                "-XX:MetaspaceSize=128m",
                 "-jar",
                 jar));
         line.addAll(List.of(args));
