@@ -24,9 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StartBench {
 
-    private static final int ROUNDS = 2;
-    private static final Duration SETTLING = Duration.ofSeconds(20);
-    private static final Duration IDLE = Duration.ofSeconds(20);
+    private static final int ROUNDS = 4;
+
+    /** In its first minute, an engine still creates its key, seals, verifies and cleans up. */
+    private static final Duration SETTLING = Duration.ofSeconds(75);
+
+    private static final Duration IDLE = Duration.ofMinutes(3);
     private static final Path JAR = Path.of("target/quiesce.jar").toAbsolutePath();
     private static final Path PACKAGED = Path.of("target/deb/program").toAbsolutePath();
 
@@ -53,6 +56,18 @@ class StartBench {
             measure(release, List.of("-Xmx512m", "-jar", release.toString()), before);
             measure(JAR, service, now);
         }
+        // side by side, so that changes in the machine's speed affect both alike
+        try (Forked earlier = idleEngine(release);
+                Forked current = idleEngine(JAR)) {
+            earlier.awaitPort();
+            current.awaitPort();
+            leaveAlone(current, SETTLING);
+            Duration earlierBusy = earlier.onProcessor();
+            Duration currentBusy = current.onProcessor();
+            leaveAlone(current, IDLE);
+            before.put(IDLING, earlier.onProcessor().minus(earlierBusy).toMillis() / 1e3);
+            now.put(IDLING, current.onProcessor().minus(currentBusy).toMillis() / 1e3);
+        }
 
         now.forEach((figure, seconds) -> System.out.printf(
                 Locale.ROOT,
@@ -76,14 +91,6 @@ class StartBench {
             keep.accept(READY, engine.sinceBegun());
             keep.accept(PROCESSOR, engine.onProcessor());
         }
-        // without the optimising compiler, which works for minutes after a start
-        try (Forked engine = Forked.jar(jar, directory, "idle", List.of("--server.port=0"))) {
-            engine.awaitPort();
-            leaveAlone(engine, SETTLING);
-            Duration busy = engine.onProcessor();
-            leaveAlone(engine, IDLE);
-            keep.accept(IDLING, engine.onProcessor().minus(busy));
-        }
         // the lab of the first start is only an inventory now
         List<String> later = new ArrayList<>(service);
         later.addAll(List.of(
@@ -97,6 +104,11 @@ class StartBench {
         }
         Path runbooks = jar.getParent().resolveSibling("processes");
         keep.accept(LINT, run(List.of("-jar", jar.toString(), "lint", runbooks.toString())));
+    }
+
+    /** Runs without the optimising compiler, which works for minutes after a start. */
+    private Forked idleEngine(Path jar) throws IOException {
+        return Forked.jar(jar, Files.createTempDirectory(scratch, "idle"), "idle", List.of("--server.port=0"));
     }
 
     /** Archives the classes as the package does, and returns the unit's options for Java. */
