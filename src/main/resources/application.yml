@@ -73,6 +73,10 @@ management:
     mail:
       # a silent mail server is no reason to take an engine out of use
       enabled: false
+  observations:
+    enable:
+      # no metric of the periodic tasks is published, and observing one costs more than running it
+      tasks.scheduled: false
   metrics:
     enable:
       # beside our own figures, those by which one sees that memory, disk or connections run out
@@ -106,9 +110,9 @@ camunda:
       max-pool-size: 8
       queue-capacity: 32
       max-jobs-per-acquisition: 16
-      # a timer fires within a quarter of a second of its time, also on an idle engine, for four short queries a second
+      # the pause between polls doubles up to max-wait, but WorkPoll resets it before a timer is due
       wait-time-in-millis: 250
-      max-wait: 250
+      max-wait: 1900
       lock-time-in-millis: 600000
     generic-properties:
       properties:

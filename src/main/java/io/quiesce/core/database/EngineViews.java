@@ -51,5 +51,11 @@ public final class EngineViews {
             from ACT_RU_INCIDENT I left join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
             where I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)""";
 
+    /** Timers and continuations. The owner is the engine that has locked the job. */
+    public static final String JOBS =
+            """
+            (select LOCK_OWNER_ as owner, DUEDATE_ as due_at, RETRIES_ > 0 and SUSPENSION_STATE_ = 1 as is_runnable
+            from ACT_RU_JOB)""";
+
     private EngineViews() {}
 }

@@ -24,6 +24,11 @@ final class InventoryText {
 
     /** @throws InventoryFaults if the file is missing, too large or no text */
     static String of(Path file) {
+        return of(file, bytesOf(file));
+    }
+
+    /** @throws InventoryFaults if the file is missing or too large */
+    static byte[] bytesOf(Path file) {
         byte[] bytes;
         try (InputStream input = Files.newInputStream(file)) {
             bytes = input.readNBytes(InventoryFile.MAX_BYTES + 1);
@@ -37,6 +42,11 @@ final class InventoryText {
             String value = "larger than %d MiB".formatted(InventoryFile.MAX_BYTES >> 20);
             throw InventoryFaults.ofFile(file, value, "no more than that: " + InventoryFile.SPLIT);
         }
+        return bytes;
+    }
+
+    /** @throws InventoryFaults if the bytes are no text */
+    static String of(Path file, byte[] bytes) {
         return printable(file, decoded(file, bytes).replaceFirst("^\uFEFF+", ""));
     }
 

@@ -4,6 +4,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +31,7 @@ public final class WatchedInventory {
     private volatile List<FaultInInventory> faults = List.of();
 
     private Reading last;
+    private byte[] lastBytes;
     private boolean isSettled = true;
     private int pollsSinceParse;
 
@@ -44,7 +46,8 @@ public final class WatchedInventory {
         this.file = file;
         this.builtInStacks = List.copyOf(builtInStacks);
         this.isWatched = Files.isRegularFile(file);
-        String text = InventoryText.of(file);
+        this.lastBytes = InventoryText.bytesOf(file);
+        String text = InventoryText.of(file, lastBytes);
         Inventory.Entries entries = parse(text).entries();
         this.lastGood = version(text, entries);
         this.last = new Reading(text, entries, List.of());
@@ -89,11 +92,14 @@ public final class WatchedInventory {
     private Reading read() {
         String text = null;
         try {
-            text = InventoryText.of(file);
-            if (isSettled && text.equals(last.text()) && ++pollsSinceParse < POLLS_PER_PARSE) {
+            byte[] bytes = InventoryText.bytesOf(file);
+            boolean isUnchanged = last.text() != null && Arrays.equals(bytes, lastBytes);
+            if (isSettled && isUnchanged && ++pollsSinceParse < POLLS_PER_PARSE) {
                 return last;
             }
             pollsSinceParse = 0;
+            lastBytes = bytes;
+            text = InventoryText.of(file, bytes);
             refuseIfCutOff(text);
             return new Reading(text, parse(text).entries(), List.of());
         } catch (InventoryFaults faulty) {

@@ -60,7 +60,7 @@ final class CommandWords implements SmartLifecycle {
 
     private void indexAll() {
         try {
-            while (running && indexBatch()) {
+            while (running && hasQueued() && indexBatch()) {
                 // the next portion
             }
             broken = false;
@@ -73,6 +73,13 @@ final class CommandWords implements SmartLifecycle {
             }
             broken = true;
         }
+    }
+
+    /** Spares an idle engine the transaction and the locking query of {@link #indexBatch}. */
+    private boolean hasQueued() {
+        return jdbc.sql("select min(no) is not null from unread_command")
+                .query(Boolean.class)
+                .single();
     }
 
     /** Indexes one batch of queued commands. Returns whether there may be more. */

@@ -14,13 +14,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class EngineStartup {
 
-    private static final Duration POLL_PAUSE = Duration.ofMillis(500);
-
     /** The age at which a finished step's files are swept from hosts. Most go sooner, but not those of a change left running. */
     private static final Duration SWEEP_AGE = Duration.ofMinutes(1);
 
     private final ScheduledTasks scheduledTasks;
     private final Workers workers;
+    private final WorkPoll poll;
     private final Presence presence;
     private final WorkRows rows;
     private final HostLeftovers leftovers;
@@ -30,6 +29,7 @@ final class EngineStartup {
     EngineStartup(
             ScheduledTasks scheduledTasks,
             Workers workers,
+            WorkPoll poll,
             Presence presence,
             WorkRows rows,
             HostLeftovers leftovers,
@@ -37,6 +37,7 @@ final class EngineStartup {
             ApplicationEventPublisher events) {
         this.scheduledTasks = scheduledTasks;
         this.workers = workers;
+        this.poll = poll;
         this.presence = presence;
         this.rows = rows;
         this.leftovers = leftovers;
@@ -49,7 +50,7 @@ final class EngineStartup {
         workers.acceptWork();
         scheduledTasks.repeat(Chore.HEARTBEAT, Duration.ZERO, settings.heartbeat(), this::beat);
         scheduledTasks.repeat(Chore.NAME_GUARD, settings.heartbeat(), settings.heartbeat(), presence::keepName);
-        scheduledTasks.repeat(Chore.POLL, Duration.ZERO, POLL_PAUSE, workers::poll);
+        scheduledTasks.repeat(Chore.POLL, Duration.ZERO, WorkPoll.PAUSE, poll::run);
         // no minimum age at startup: a live engine may remove the same files, but that does no harm
         scheduledTasks.runOnce(Chore.POLL, () -> leftovers.removeFilesOlderThan(Duration.ZERO));
         scheduledTasks.repeat(Chore.POLL, SWEEP_AGE, SWEEP_AGE, () -> leftovers.removeFilesOlderThan(SWEEP_AGE));

@@ -50,6 +50,10 @@ final class Flights {
         flights.values().forEach(Flight::cancel);
     }
 
+    boolean exist() {
+        return !flights.isEmpty();
+    }
+
     boolean outnumberThreads() {
         return flights.size() > settings.steps();
     }

@@ -112,6 +112,7 @@ final class Workers implements SmartLifecycle {
         });
     }
 
+    /** Runs only when {@link WorkPoll} finds something, so a new query here needs its counterpart there. */
     void poll() {
         flights.reconcile();
         rows.due(DUE_AT_ONCE).forEach(this::submit);

@@ -27,6 +27,7 @@ public final class JobLocks extends AbstractProcessEnginePlugin {
     private final String engine;
     private final Duration takeOver;
     private volatile Duration lockTime = Duration.ZERO;
+    private volatile Runnable wakeExecutor = () -> {};
 
     JobLocks(JdbcClient jdbc, WorkSettings settings) {
         this.jdbc = jdbc;
@@ -38,6 +39,12 @@ public final class JobLocks extends AbstractProcessEnginePlugin {
     public void postInit(ProcessEngineConfigurationImpl configuration) {
         configuration.getJobExecutor().setLockOwner(engine);
         lockTime = Duration.ofMillis(configuration.getJobExecutor().getLockTimeInMillis());
+        wakeExecutor = configuration.getJobExecutor()::jobWasAdded;
+    }
+
+    /** Makes Camunda lock the due jobs now, and return to its shortest pause between polls. */
+    public void wakeExecutor() {
+        wakeExecutor.run();
     }
 
     /** The job executor has not started yet, so any lock in this engine's name predates the restart. */

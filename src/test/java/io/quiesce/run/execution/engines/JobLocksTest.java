@@ -8,6 +8,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.camunda.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguration;
 import org.camunda.bpm.engine.impl.jobexecutor.DefaultJobExecutor;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,23 @@ class JobLocksTest {
         locks.postInit(configuration);
 
         assertThat(configuration.getJobExecutor().getLockOwner()).isEqualTo("engine-1");
+    }
+
+    @Test
+    void wakesTheJobExecutorOfTheEngine() {
+        AtomicBoolean woken = new AtomicBoolean();
+        var configuration = new StandaloneInMemProcessEngineConfiguration();
+        configuration.setJobExecutor(new DefaultJobExecutor() {
+            @Override
+            public void jobWasAdded() {
+                woken.set(true);
+            }
+        });
+        locks.postInit(configuration);
+
+        locks.wakeExecutor();
+
+        assertThat(woken).isTrue();
     }
 
     @Test
