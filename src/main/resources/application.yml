@@ -20,6 +20,16 @@ server:
 spring:
   application:
     name: quiesce
+  autoconfigure:
+    # Quiesce uses none of these. They slow the start, and observing a periodic task costs more than running it.
+    exclude:
+      - org.springframework.boot.actuate.autoconfigure.observation.web.client.HttpClientObservationsAutoConfiguration
+      - org.springframework.boot.actuate.autoconfigure.scheduling.ScheduledTasksObservabilityAutoConfiguration
+      - org.springframework.boot.autoconfigure.dao.PersistenceExceptionTranslationAutoConfiguration
+      - org.springframework.boot.autoconfigure.http.client.HttpClientAutoConfiguration
+      - org.springframework.boot.autoconfigure.web.client.RestClientAutoConfiguration
+      - org.springframework.boot.autoconfigure.web.client.RestTemplateAutoConfiguration
+      - org.springframework.boot.autoconfigure.websocket.servlet.WebSocketServletAutoConfiguration
   main:
     banner-mode: "off"
   servlet:
@@ -73,10 +83,6 @@ management:
     mail:
       # a silent mail server is no reason to take an engine out of use
       enabled: false
-  observations:
-    enable:
-      # no metric of the periodic tasks is published, and observing one costs more than running it
-      tasks.scheduled: false
   metrics:
     enable:
       # beside our own figures, those by which one sees that memory, disk or connections run out

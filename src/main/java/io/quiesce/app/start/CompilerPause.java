@@ -14,16 +14,25 @@ import javax.management.ObjectName;
  */
 final class CompilerPause {
 
-    private static final String DIRECTIVE = "[{match: \"*.*\", c2: {Exclude: true}}]";
+    /** The first match counts. Searching and hashing stay with the compiler, which has special instructions for them. */
+    private static final String DIRECTIVE =
+            """
+            [{match: ["java/lang/String.indexOf", "java/lang/String.toCharArray", "sun/security/provider/SHA2.implCompress"],
+              c2: {Exclude: false}},
+             {match: "*.*", c2: {Exclude: true}}]""";
 
     private CompilerPause() {}
 
     static void during(Runnable start) {
-        boolean isOff = switchOff();
+        boolean hasCompiler =
+                !ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1");
+        boolean isOff = hasCompiler && switchOff();
         try {
             start.run();
         } finally {
             if (isOff) {
+                // each call removes one of the two
+                diagnose("compilerDirectivesRemove");
                 diagnose("compilerDirectivesRemove");
             }
         }

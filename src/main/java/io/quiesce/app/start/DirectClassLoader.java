@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,17 @@ final class DirectClassLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
+    private static final Set<String> PACKAGES_OF_JAVA = ModuleLayer.boot().modules().stream()
+            .flatMap(module -> module.getPackages().stream())
+            .collect(Collectors.toSet());
+
     private record Library(JarFile jar, CodeSource source) {}
+
+    private record ClassFile(Library library, JarEntry entry) {
+        InputStream open() throws IOException {
+            return library.jar().getInputStream(entry);
+        }
+    }
 
     private final URLClassLoader original;
     private final List<Library> libraries = new ArrayList<>();
@@ -36,7 +48,7 @@ final class DirectClassLoader extends URLClassLoader {
     /** A nested jar copies its manifest for each caller, and that of Bouncy Castle has thousands of sections. */
     private final Map<JarFile, Manifest> manifests = new HashMap<>();
 
-    /** @param original Spring Boot's loader, which still finds the resources */
+    /** @param original Spring Boot's loader, which still finds the other resources */
     DirectClassLoader(URLClassLoader original) throws IOException {
         super(original.getURLs(), original.getParent());
         this.original = original;
@@ -49,27 +61,59 @@ final class DirectClassLoader extends URLClassLoader {
         }
     }
 
+    /** Asks the parent first only for Java's own packages. Its search is slow, and it has little else but the launcher. */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            ClassFile file = PACKAGES_OF_JAVA.contains(packageOf(name)) ? null : find(name);
+            return file != null ? define(name, file) : super.loadClass(name, resolve);
+        }
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        String path = name.replace('.', '/') + ".class";
+        ClassFile file = find(name);
+        if (file == null) {
+            throw new ClassNotFoundException(name);
+        }
+        return define(name, file);
+    }
+
+    private @Nullable ClassFile find(String className) {
+        return fileAt(className.replace('.', '/') + ".class");
+    }
+
+    private @Nullable ClassFile fileAt(String path) {
         for (Library library : libraries) {
             JarEntry entry = library.jar().getJarEntry(path);
             if (entry != null) {
-                try (InputStream input = library.jar().getInputStream(entry)) {
-                    byte[] code = input.readAllBytes();
-                    definePackageOf(name, library);
-                    return defineClass(name, code, 0, code.length, library.source());
-                } catch (IOException unreadable) {
-                    throw new ClassNotFoundException(name, unreadable);
-                }
+                return new ClassFile(library, entry);
             }
         }
-        throw new ClassNotFoundException(name);
+        return null;
+    }
+
+    private Class<?> define(String name, ClassFile file) throws ClassNotFoundException {
+        try (InputStream input = file.open()) {
+            byte[] code = input.readAllBytes();
+            definePackageOf(name, file.library());
+            return defineClass(name, code, 0, code.length, file.library().source());
+        } catch (IOException unreadable) {
+            throw new ClassNotFoundException(name, unreadable);
+        }
+    }
+
+    private static String packageOf(String className) {
+        return className.substring(0, Math.max(0, className.lastIndexOf('.')));
     }
 
     /** Quiesce and many libraries read their version from their package. */
     private void definePackageOf(String className, Library library) throws IOException {
-        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        String name = packageOf(className);
         synchronized (manifests) {
             if (getDefinedPackage(name) == null) {
                 definePackage(name, manifestOf(library.jar()), library.source().getLocation());
@@ -84,6 +128,17 @@ final class DirectClassLoader extends URLClassLoader {
             manifests.put(jar, manifest);
         }
         return manifest;
+    }
+
+    /** Spring reads hundreds of class files for their annotations. */
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        ClassFile file = name.endsWith(".class") ? fileAt(name) : null;
+        try {
+            return file != null ? file.open() : super.getResourceAsStream(name);
+        } catch (IOException unreadable) {
+            return null;
+        }
     }
 
     @Override

@@ -22,6 +22,9 @@ import org.springframework.core.env.MapPropertySource;
  */
 final class LabWithoutInventory implements ApplicationContextInitializer<GenericApplicationContext> {
 
+    /** The property source that exists only if this class has started a lab. */
+    static final String SETTINGS = "lab";
+
     /** A pretended node goes down or comes up within seconds. */
     private static final Map<String, Object> SHORT_TIMEOUTS = Map.of(
             "quiesce.drain.stuck-after",
@@ -48,7 +51,7 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
         DaemonThreads.named("lab-start").newThread(starting).start();
         // listen on loopback only, because the lab's passwords are public
         Map<String, Object> enforced = new HashMap<>(Map.of("quiesce.lab", "true", "server.address", "127.0.0.1"));
-        environment.getPropertySources().addFirst(new MapPropertySource("lab", enforced));
+        environment.getPropertySources().addFirst(new MapPropertySource(SETTINGS, enforced));
         environment.getPropertySources().addLast(new MapPropertySource("lab patience", SHORT_TIMEOUTS));
         // the lab starts while Spring scans its classes, and is there before the first bean is created
         context.addBeanFactoryPostProcessor(beans ->

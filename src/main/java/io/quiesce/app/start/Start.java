@@ -3,8 +3,6 @@ package io.quiesce.app.start;
 import io.quiesce.app.cli.Cli;
 import io.quiesce.app.cli.CommandFailure;
 import io.quiesce.app.cli.Console;
-import io.quiesce.core.basics.DaemonThreads;
-import io.quiesce.runbooks.files.DiagramText;
 import java.time.ZoneId;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
@@ -54,9 +52,7 @@ public final class Start {
                 new DatabaseAddress(),
                 new MaskedLog(),
                 new RepeatedTrouble(),
-                context -> DaemonThreads.named("diagram-parser")
-                        .newThread(DiagramText::prepare)
-                        .start());
+                new WarmUp());
         spring.run(arguments.forSpring().toArray(String[]::new));
     }
 

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
  * A stack whose runbooks are made from the diagrams in {@code processes/stack} and its own scripts. Pure.
@@ -36,6 +37,9 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
     private static final List<String> KNOWN =
             Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
     private static final Pattern DESCRIBED = Pattern.compile(ScriptNames.FOLDER + "([^/]+)/stack\\.yml");
+
+    /** Each deployment asks about the same shipped scripts. The answer is kept while memory allows. */
+    private static final Map<Map<String, String>, List<ScriptStack>> SHIPPED = new ConcurrentReferenceHashMap<>();
 
     public ScriptStack {
         scripts = Map.copyOf(scripts);
@@ -62,7 +66,7 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
     /** Leaves out the scripts of each stack from which none of the diagrams was made. A user's stack may have the same name. */
     public static Map<String, String> scriptsFor(Collection<String> diagrams, Map<String, String> shipped) {
         Map<String, String> scripts = new TreeMap<>(shipped);
-        among(shipped, List.of()).stream()
+        SHIPPED.computeIfAbsent(new TreeMap<>(shipped), files -> among(files, List.of())).stream()
                 .filter(stack -> stack.faults.isEmpty() && diagrams.stream().noneMatch(stack::hasMade))
                 .forEach(stack -> scripts.keySet().removeIf(file -> file.startsWith(stack.folder())));
         return scripts;

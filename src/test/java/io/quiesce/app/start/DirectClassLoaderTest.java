@@ -57,6 +57,8 @@ class DirectClassLoaderTest {
 
         assertThat(loader.getResource(path)).hasToString(first + path);
         assertThat(Collections.list(loader.getResources(path))).hasSize(2);
+        assertThat(loader.getResourceAsStream(path))
+                .hasSameContentAs(InBoth.class.getClassLoader().getResourceAsStream(path));
     }
 
     @Test
