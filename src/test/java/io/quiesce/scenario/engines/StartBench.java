@@ -9,22 +9,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the start with that of commit 78f94f8c, whose jar {@code -Drelease} names. It needs the profile {@code deb}.
- * The two jars take turns, and the best of each counts, because other programs can only slow them down.
+ * A shared machine changes its speed within a minute, so each ratio is of two consecutive measurements. The median counts.
  */
 class StartBench {
 
-    private static final int ROUNDS = 4;
+    private static final int STARTS = 5;
+    private static final int LINTS = 9;
 
     /** In its first minute, an engine still creates its key, seals, verifies and cleans up. */
     private static final Duration SETTLING = Duration.ofSeconds(75);
@@ -44,66 +45,112 @@ class StartBench {
     @TempDir
     Path scratch;
 
+    private record Pair(Duration before, Duration now) {
+        double ratio() {
+            return (double) now.toMillis() / before.toMillis();
+        }
+    }
+
+    private record StartTime(Duration ready, Duration processor) {}
+
+    private final Map<String, List<Pair>> pairs = new LinkedHashMap<>();
+
     @Test
     void startsAndIdlesOnAFractionOfTheRelease() throws IOException, InterruptedException {
         assumeThat(System.getProperty("release")).as("-Drelease").isNotNull();
         Path release = Path.of(System.getProperty("release")).toAbsolutePath();
-        List<String> service = serviceOptions();
-        Map<String, Double> before = new LinkedHashMap<>();
-        Map<String, Double> now = new LinkedHashMap<>();
 
-        for (int round = 0; round < ROUNDS; round++) {
-            measure(release, List.of("-Xmx512m", "-jar", release.toString()), before);
-            measure(JAR, service, now);
+        measureStarts(release);
+        for (int round = 0; round < LINTS; round++) {
+            keep(LINT, lint(release), lint(JAR));
         }
-        // side by side, so that changes in the machine's speed affect both alike
+        measureIdling(release);
+
+        pairs.keySet().forEach(figure -> print("median of " + figure, median(figure)));
+        assertThat(LIMITS)
+                .allSatisfy((figure, limit) ->
+                        assertThat(median(figure).ratio()).as(figure).isLessThanOrEqualTo(limit));
+    }
+
+    private void measureStarts(Path release) throws IOException, InterruptedException {
+        List<String> service = serviceOptions();
+        for (int round = 0; round < STARTS; round++) {
+            Path earlier = Files.createTempDirectory(scratch, "earlier");
+            Path current = Files.createTempDirectory(scratch, "current");
+            StartTime before = start(earlier, List.of("-jar", release.toString()));
+            StartTime now = start(current, List.of("-jar", JAR.toString()));
+            keep(READY, before.ready(), now.ready());
+            keep(PROCESSOR, before.processor(), now.processor());
+            keep(
+                    SERVICE,
+                    laterStart(earlier, List.of("-Xmx512m", "-jar", release.toString())),
+                    laterStart(current, service));
+        }
+    }
+
+    /** The lab of the first start is only an inventory now. */
+    private static Duration laterStart(Path directory, List<String> program) {
+        return start(
+                        directory,
+                        program,
+                        "--server.address=127.0.0.1",
+                        "--quiesce.lab=true",
+                        "--quiesce.inventory=data/lab/inventory.yml")
+                .ready();
+    }
+
+    private static StartTime start(Path directory, List<String> program, String... settings) {
+        List<String> line = new ArrayList<>(program);
+        line.add("--server.port=0");
+        line.addAll(List.of(settings));
+        try (Forked engine = Forked.withOptions(directory, "start", line)) {
+            engine.awaitPort();
+            return new StartTime(engine.sinceBegun(), engine.onProcessor());
+        }
+    }
+
+    private static Duration lint(Path jar) throws IOException, InterruptedException {
+        Path runbooks = jar.getParent().resolveSibling("processes");
+        return run(List.of("-jar", jar.toString(), "lint", runbooks.toString()));
+    }
+
+    /** Idle engines do not compete for the cores, so both run at once. */
+    private void measureIdling(Path release) throws IOException {
         try (Forked earlier = idleEngine(release);
                 Forked current = idleEngine(JAR)) {
             earlier.awaitPort();
             current.awaitPort();
             leaveAlone(current, SETTLING);
-            Duration earlierBusy = earlier.onProcessor();
-            Duration currentBusy = current.onProcessor();
+            Pair busy = new Pair(earlier.onProcessor(), current.onProcessor());
             leaveAlone(current, IDLE);
-            before.put(IDLING, earlier.onProcessor().minus(earlierBusy).toMillis() / 1e3);
-            now.put(IDLING, current.onProcessor().minus(currentBusy).toMillis() / 1e3);
+            keep(
+                    IDLING,
+                    earlier.onProcessor().minus(busy.before()),
+                    current.onProcessor().minus(busy.now()));
         }
-
-        now.forEach((figure, seconds) -> System.out.printf(
-                Locale.ROOT,
-                "%-45s %6.2f s %6.2f s %5.2f%n",
-                figure,
-                before.get(figure),
-                seconds,
-                seconds / before.get(figure)));
-        assertThat(LIMITS).allSatisfy((figure, limit) -> assertThat(now.get(figure) / before.get(figure))
-                .as(figure)
-                .isLessThanOrEqualTo(limit));
     }
 
-    private void measure(Path jar, List<String> service, Map<String, Double> best)
-            throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory(scratch, "start");
-        BiConsumer<String, Duration> keep = (figure, took) -> best.merge(figure, took.toMillis() / 1e3, Math::min);
-        try (Forked engine =
-                Forked.withOptions(directory, "first", List.of("-jar", jar.toString(), "--server.port=0"))) {
-            engine.awaitPort();
-            keep.accept(READY, engine.sinceBegun());
-            keep.accept(PROCESSOR, engine.onProcessor());
-        }
-        // the lab of the first start is only an inventory now
-        List<String> later = new ArrayList<>(service);
-        later.addAll(List.of(
-                "--server.address=127.0.0.1",
-                "--server.port=0",
-                "--quiesce.lab=true",
-                "--quiesce.inventory=data/lab/inventory.yml"));
-        try (Forked engine = Forked.withOptions(directory, "later", later)) {
-            engine.awaitPort();
-            keep.accept(SERVICE, engine.sinceBegun());
-        }
-        Path runbooks = jar.getParent().resolveSibling("processes");
-        keep.accept(LINT, run(List.of("-jar", jar.toString(), "lint", runbooks.toString())));
+    private void keep(String figure, Duration before, Duration now) {
+        Pair pair = new Pair(before, now);
+        pairs.computeIfAbsent(figure, first -> new ArrayList<>()).add(pair);
+        print(figure, pair);
+    }
+
+    private Pair median(String figure) {
+        List<Pair> sorted = pairs.get(figure).stream()
+                .sorted(Comparator.comparingDouble(Pair::ratio))
+                .toList();
+        return sorted.get(sorted.size() / 2);
+    }
+
+    private static void print(String figure, Pair pair) {
+        System.out.printf(
+                Locale.ROOT,
+                "%-55s %6.2f s %6.2f s %6.3f%n",
+                figure,
+                pair.before().toMillis() / 1e3,
+                pair.now().toMillis() / 1e3,
+                pair.ratio());
     }
 
     /** Runs without the optimising compiler, which works for minutes after a start. */
