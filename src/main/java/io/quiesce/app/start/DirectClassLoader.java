@@ -2,9 +2,13 @@ package io.quiesce.app.start;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,8 @@ final class DirectClassLoader extends URLClassLoader {
     private static final Set<String> PACKAGES_OF_JAVA = ModuleLayer.boot().modules().stream()
             .flatMap(module -> module.getPackages().stream())
             .collect(Collectors.toSet());
+
+    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}+");
 
     private record Library(JarFile jar, CodeSource source) {}
 
@@ -143,7 +150,19 @@ final class DirectClassLoader extends URLClassLoader {
 
     @Override
     public @Nullable URL findResource(String name) {
-        return original.findResource(name);
+        URL found = original.findResource(name);
+        return found == null ? null : inAscii(found);
+    }
+
+    /** Spring Boot leaves letters such as ü in the jar's path unescaped. An XML parser then misses included schemas. */
+    private static URL inAscii(URL url) {
+        try {
+            return new URL(NOT_ASCII
+                    .matcher(url.toString())
+                    .replaceAll(found -> URLEncoder.encode(found.group(), StandardCharsets.UTF_8)));
+        } catch (MalformedURLException unchangedScheme) {
+            throw new UncheckedIOException(unchangedScheme);
+        }
     }
 
     @Override

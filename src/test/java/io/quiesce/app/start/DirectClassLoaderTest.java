@@ -62,6 +62,21 @@ class DirectClassLoaderTest {
     }
 
     @Test
+    void theAddressOfAResourceIsInAsciiWhereverTheJarLies() throws IOException {
+        URL unescaped =
+                URI.create("jar:file:/my%20bücher/quiesce.jar!/BPMN20.xsd").toURL();
+        URLClassLoader original = new URLClassLoader(new URL[0], null) {
+            @Override
+            public URL findResource(String name) {
+                return unescaped;
+            }
+        };
+
+        assertThat(new DirectClassLoader(original).getResource("BPMN20.xsd"))
+                .hasToString("jar:file:/my%20b%C3%BCcher/quiesce.jar!/BPMN20.xsd");
+    }
+
+    @Test
     void aMissingClassIsNamed() {
         assertThatThrownBy(() -> loader.loadClass("no.Such"))
                 .isInstanceOf(ClassNotFoundException.class)
