@@ -6,7 +6,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -23,8 +25,8 @@ public final class SizeCheck {
     private static final int DEPLOYMENTS_PER_FOLDER = 3;
 
     private static final JsonFactory JSON = new JsonFactory();
-    private static final Pattern FLOW_NODE =
-            Pattern.compile("task|.*(Task|Event|Gateway|ubProcess)|callActivity|transaction");
+    private static final Set<String> FLOW_NODES = Set.of("task", "callActivity", "transaction");
+    private static final List<String> FLOW_NODE_ENDINGS = List.of("Task", "Event", "Gateway", "ubProcess");
 
     private static final Pattern TOKEN = Pattern.compile("\\p{L}[\\p{L}\\d_]*+|\\d++|\\S");
 
@@ -94,6 +96,16 @@ public final class SizeCheck {
         }
     }
 
+    /**
+     * Adds what another check has counted of one file.
+     *
+     * @throws LimitExceeded if all files so far go beyond a limit
+     */
+    public void add(SizeCheck counted) {
+        file = counted.file;
+        counted.totals.forEach(this::count);
+    }
+
     private void countDiagram(String text) throws XMLStreamException {
         // before the factory is made, because DiagramText sets its limits
         StringReader diagram = new StringReader(DiagramText.forParser(text));
@@ -127,12 +139,21 @@ public final class SizeCheck {
         count(Limit.XML_NODES, 1L + xml.getAttributeCount() + xml.getNamespaceCount());
         if (xml.getLocalName().equals("process")) {
             count(Limit.PROCESSES, 1);
-        } else if (FLOW_NODE.matcher(xml.getLocalName()).matches()) {
+        } else if (isFlowNode(xml.getLocalName())) {
             count(Limit.FLOW_NODES, 1);
         }
         for (int i = 0; i < xml.getAttributeCount(); i++) {
             countDiagramText(xml.getAttributeValue(i));
         }
+    }
+
+    private static boolean isFlowNode(String element) {
+        for (String ending : FLOW_NODE_ENDINGS) {
+            if (element.endsWith(ending)) {
+                return true;
+            }
+        }
+        return FLOW_NODES.contains(element);
     }
 
     private void countDiagramText(String text) {

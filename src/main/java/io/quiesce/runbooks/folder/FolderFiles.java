@@ -109,10 +109,10 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             for (Path file : entries) {
                 String name = FileNames.of(file);
                 if (!FileNames.isHiddenOrCopy(name) && !Files.isDirectory(file)) {
-                    read(file, name).ifPresent(content -> {
-                        if (content instanceof DecodedText text) {
-                            total.addSize(name, FileKind.OTHER, text.text().length());
-                            total.addContent(name, text.text());
+                    SizeCheck size = SizeCheck.ofDeployment();
+                    read(file, name, size).ifPresent(content -> {
+                        if (content instanceof DecodedText) {
+                            total.add(size);
                         }
                         contents.put(name, content);
                     });
@@ -127,7 +127,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
     }
 
     /** Returns empty if the file is neither a diagram nor a form, or has been deleted meanwhile. */
-    private static Optional<FolderFileContent> read(Path file, String name) {
+    private static Optional<FolderFileContent> read(Path file, String name, SizeCheck size) {
         boolean isNamedSo = FileKind.byName(name) != FileKind.OTHER;
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -137,7 +137,6 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             if (!isNamedSo && FileKind.of(name, beginning(file)) == FileKind.OTHER) {
                 return Optional.empty();
             }
-            SizeCheck size = SizeCheck.ofDeployment();
             size.addSize(name, isNamedSo ? FileKind.byName(name) : FileKind.DIAGRAM, Files.size(file));
             FolderFileContent content = content(Files.readAllBytes(file));
             if (content instanceof DecodedText text) {
