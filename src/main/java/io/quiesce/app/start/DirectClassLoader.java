@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -51,6 +52,7 @@ final class DirectClassLoader extends URLClassLoader {
 
     private final URLClassLoader original;
     private final List<Library> libraries = new ArrayList<>();
+    private final Map<String, List<Library>> librariesByFolder = new ConcurrentHashMap<>();
 
     /** A nested jar copies its manifest for each caller, and that of Bouncy Castle has thousands of sections. */
     private final Map<JarFile, Manifest> manifests = new HashMap<>();
@@ -94,8 +96,21 @@ final class DirectClassLoader extends URLClassLoader {
         return fileAt(className.replace('.', '/') + ".class");
     }
 
+    /** Asks the few jars that list the file's folder first. A jar need not list its folders. */
     private @Nullable ClassFile fileAt(String path) {
-        for (Library library : libraries) {
+        String folder = path.substring(0, path.lastIndexOf('/') + 1);
+        ClassFile file = fileAt(path, librariesByFolder.computeIfAbsent(folder, this::librariesWith));
+        return file != null ? file : fileAt(path, libraries);
+    }
+
+    private List<Library> librariesWith(String folder) {
+        return libraries.stream()
+                .filter(library -> library.jar().getJarEntry(folder) != null)
+                .toList();
+    }
+
+    private static @Nullable ClassFile fileAt(String path, List<Library> candidates) {
+        for (Library library : candidates) {
             JarEntry entry = library.jar().getJarEntry(path);
             if (entry != null) {
                 return new ClassFile(library, entry);

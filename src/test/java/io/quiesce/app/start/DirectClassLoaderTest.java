@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -34,8 +35,8 @@ class DirectClassLoaderTest {
 
     @BeforeEach
     void openTwoJars() throws IOException {
-        first = jar("1.0", InBoth.class);
-        second = jar("2.0", InBoth.class, InSecond.class);
+        first = jar("1.0", List.of("io/quiesce/app/start/"), InBoth.class);
+        second = jar("2.0", List.of(), InBoth.class, InSecond.class);
         loader = new DirectClassLoader(new URLClassLoader(new URL[] {first, second}, null));
     }
 
@@ -90,12 +91,15 @@ class DirectClassLoaderTest {
                 .getLocation();
     }
 
-    private URL jar(String version, Class<?>... types) throws IOException {
+    private URL jar(String version, List<String> listedFolders, Class<?>... types) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, version);
         Path file = folder.resolve(version + ".jar");
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file), manifest)) {
+            for (String listed : listedFolders) {
+                jar.putNextEntry(new JarEntry(listed));
+            }
             for (Class<?> type : types) {
                 jar.putNextEntry(new JarEntry(pathOf(type)));
                 try (InputStream code = type.getClassLoader().getResourceAsStream(pathOf(type))) {
