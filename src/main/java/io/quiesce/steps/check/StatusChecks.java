@@ -103,7 +103,7 @@ public final class StatusChecks {
                 .orElse(Set.of());
     }
 
-    private List<DrawnAct> checksOf(Cluster cluster) {
+    public List<DrawnAct> checksOf(Cluster cluster) {
         return runbookOf(cluster).stream()
                 .flatMap(runbook -> runbook.outline().acts().stream())
                 .filter(act -> CHECKS.contains(act.bean()))

@@ -40,6 +40,13 @@ final class DrawnPlanView {
         return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows, later), findings);
     }
 
+    /** Inserts rows that are no steps of the run's own diagram, and so get no number. */
+    static PlanView insert(PlanView view, int index, List<DrawnRow> rows) {
+        List<PlanRow> steps = new ArrayList<>(view.steps());
+        steps.addAll(index, rows.stream().map(row -> row(row, null, false)).toList());
+        return view.with(steps, view.findings());
+    }
+
     /** Only a step that is still to come gets a number. */
     private static List<PlanRow> numbered(List<DrawnRow> rows) {
         List<PlanRow> steps = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredView;
 import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.Step;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,9 +45,17 @@ public final class NewPlans {
     public ShownPlan keep(
             String runId, Surveyed plan, PlanSurvey survey, PlanView view, Map<String, String> scriptsOfView) {
         DrawnPlan own = drawn.of(runId, act -> act);
-        Map<String, String> scripts = new HashMap<>(own.scripts());
-        scripts.putAll(scriptsOfView);
         PlanView whole = DrawnPlanView.addTo(view, own, plan.actsAfterReboot());
+        Map<String, String> scripts = new HashMap<>();
+        RunPurpose purpose = survey.purpose(runId);
+        if (purpose != RunPurpose.OTHER) {
+            boolean isShutdown = purpose == RunPurpose.SHUT_DOWN;
+            DrawnPlan status = drawn.statusChecks(runId, isShutdown ? "State before the shutdown: " : "Final check: ");
+            whole = DrawnPlanView.insert(whole, isShutdown ? 0 : whole.steps().size(), status.rows());
+            scripts.putAll(status.scripts());
+        }
+        scripts.putAll(own.scripts());
+        scripts.putAll(scriptsOfView);
         PlanDocument document = PlanDocument.of(
                         plan, own, StoredView.of(whole, "").withScripts(scripts))
                 .signed(plan.getClass());

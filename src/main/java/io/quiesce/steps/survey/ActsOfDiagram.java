@@ -17,6 +17,7 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.applications.StoppedApplications;
+import io.quiesce.steps.check.StatusChecks;
 import io.quiesce.steps.planning.DrawnActs;
 import io.quiesce.steps.planning.ShippedDifferences;
 import io.quiesce.steps.support.RunScope;
@@ -41,6 +42,7 @@ final class ActsOfDiagram implements DrawnActs {
     private final StoppedApplications stopped;
     private final RunbookVersions versions;
     private final WaitingRuns waiting;
+    private final StatusChecks status;
 
     ActsOfDiagram(
             Leases leases,
@@ -50,7 +52,8 @@ final class ActsOfDiagram implements DrawnActs {
             SentSteps sentSteps,
             StoppedApplications stopped,
             RunbookVersions versions,
-            WaitingRuns waiting) {
+            WaitingRuns waiting,
+            StatusChecks status) {
         this.stopped = stopped;
         this.leases = leases;
         this.inventory = inventory;
@@ -59,6 +62,7 @@ final class ActsOfDiagram implements DrawnActs {
         this.sentSteps = sentSteps;
         this.versions = versions;
         this.waiting = waiting;
+        this.status = status;
     }
 
     @Override
@@ -108,6 +112,15 @@ final class ActsOfDiagram implements DrawnActs {
         RunScope scope = scope(runId);
         List<DrawnAct> acts = diagrams.of(runId).acts().stream().map(given).toList();
         return DrawnPlanner.plan(acts, scope, values.of(scope)).rows();
+    }
+
+    @Override
+    public DrawnPlan statusChecks(String runId, String prefix) {
+        RunScope scope = scope(runId);
+        List<DrawnAct> checks = status.checksOf(scope.cluster()).stream()
+                .map(check -> check.named(prefix + check.name()))
+                .toList();
+        return DrawnPlanner.plan(checks, scope, values.of(scope));
     }
 
     private RunScope scope(String runId) {

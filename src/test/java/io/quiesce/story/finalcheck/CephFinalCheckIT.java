@@ -2,12 +2,15 @@ package io.quiesce.story.finalcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCeph;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The final check of a stack without Java, which has only the scripts of its status runbook. */
 class CephFinalCheckIT extends SeriesStory<ScriptedCeph> {
@@ -23,6 +26,19 @@ class CephFinalCheckIT extends SeriesStory<ScriptedCeph> {
 
     private void shutDown() {
         start("ceph-shutdown").approve().endsAt("End_ClusterIsOff");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ceph-restart, Final check",
+        "ceph-rolling-reboot, Final check",
+        "ceph-shutdown, State before the shutdown"
+    })
+    void thePlanListsTheStatusScripts(String runbook, String label) {
+        JsonNode plan = start(runbook).asks("Task_ApprovePlan").shows("planView");
+
+        assertThat(plan.path("steps").findValuesAsText("what"))
+                .anyMatch(what -> what.contains(label + ": Health: check: scripts/ceph/check-health.py"));
     }
 
     @Test

@@ -84,6 +84,10 @@ public record DrawnAct(
         return new DrawnAct(process, path, name, step, given, placement, stage, after, scripts, properties);
     }
 
+    public DrawnAct named(String other) {
+        return new DrawnAct(process, path, other, step, inputs, placement, stage, after, scripts, properties);
+    }
+
     /** The ids of process and element, which together name a step within a runbook and its phases. */
     public String qualifiedId() {
         return process + "/" + element();
