@@ -2,14 +2,14 @@ package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.applications.ApplicationRounds.Round;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class HaltAgain {
     private final StoppedApplications stopped;
     private final MayStop mayStop;
     private final HostByHost hostByHost;
-    private final Decisions decisions;
+    private final Participants participants;
 
     HaltAgain(
             RunValues records,
@@ -38,13 +38,13 @@ public final class HaltAgain {
             StoppedApplications stopped,
             MayStop mayStop,
             HostByHost hostByHost,
-            Decisions decisions) {
+            Participants participants) {
         this.stopped = stopped;
         this.records = records;
         this.rounds = rounds;
         this.mayStop = mayStop;
         this.hostByHost = hostByHost;
-        this.decisions = decisions;
+        this.participants = participants;
     }
 
     /**
@@ -108,7 +108,7 @@ public final class HaltAgain {
 
     /** Where a person has skipped the halt, the applications stop with their host. They must be started again too. */
     private void recordSkipped(StepContext context, List<Target> going) {
-        Set<String> skipped = decisions.skipped(context.runId(), Set.of(SharedSteps.HALT_APPLICATIONS));
+        Set<String> skipped = participants.in(context.runId()).absentFor(Absence.SKIPPED_AT_APPLICATION_STOP);
         List<Target> targets =
                 going.stream().filter(target -> skipped.contains(target.node())).toList();
         for (Application application : RunScope.of(context).remainingApplications()) {

@@ -12,13 +12,13 @@ import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -68,7 +68,7 @@ public final class HaltApplications implements Step {
     @Override
     public Outcome run(StepContext context) {
         plans.requireApproved(context.runId());
-        List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
+        List<Target> chosen = nodes.takingPartIn(RunPart.APPLICATION_STOP, context);
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = halt(context, application, chosen);
             if (unfinished.isPresent() && isStuck(context, unfinished.get()) && hostByHost.appliesTo(context)) {

@@ -17,6 +17,7 @@ import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,7 @@ public final class SecondCopyGuard {
         Set<String> shutDown = halt.map(
                         entry -> transcript.powerOffRequests(entry.runId()).keySet())
                 .orElse(Set.of());
-        LeaveOut leftOut = LeaveOut.of(context.lease());
+        LeaveOut leftOut = RunScope.of(context).leaveOut();
         List<String> doubtful = new ArrayList<>();
         presence.ask(unknown.keySet(), context.runner()).forEach((target, seen) -> {
             boolean isOff = seen.isProvedOff()

@@ -15,16 +15,15 @@ import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -49,7 +48,6 @@ public final class StartApplications implements Step {
     private final RunValues records;
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
-    private final SkippedHosts skipped;
     private final PresenceProbe presence;
     private final SecondCopyGuard guard;
 
@@ -59,7 +57,6 @@ public final class StartApplications implements Step {
             RunValues records,
             StoppedApplications stopped,
             ApplicationRounds rounds,
-            SkippedHosts skipped,
             PresenceProbe presence,
             SecondCopyGuard guard) {
         this.plans = plans;
@@ -67,7 +64,6 @@ public final class StartApplications implements Step {
         this.records = records;
         this.stopped = stopped;
         this.rounds = rounds;
-        this.skipped = skipped;
         this.presence = presence;
         this.guard = guard;
     }
@@ -75,8 +71,7 @@ public final class StartApplications implements Step {
     @Override
     public Outcome run(StepContext context) {
         String cluster = plans.requireApproved(context.runId()).cluster();
-        List<Target> chosen = SkippedHosts.without(
-                skipped.of(context.runId()), nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS)));
+        List<Target> chosen = nodes.takingPartIn(RunPart.APPLICATION_START, context);
         records.setDrained(context.runId(), chosen, false);
         List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
         Collections.reverse(order);

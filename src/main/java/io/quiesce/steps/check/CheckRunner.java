@@ -12,7 +12,10 @@ import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.RunScripts;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
@@ -35,13 +38,13 @@ final class CheckRunner {
     private static final Duration MAX_TRY = Duration.ofMinutes(2);
 
     private final RunValues values;
-    private final SkippedHosts skippedHosts;
     private final DeployedScripts deployedScripts;
+    private final Participants participants;
 
-    CheckRunner(RunValues values, SkippedHosts skippedHosts, DeployedScripts deployedScripts) {
+    CheckRunner(RunValues values, DeployedScripts deployedScripts, Participants participants) {
         this.values = values;
-        this.skippedHosts = skippedHosts;
         this.deployedScripts = deployedScripts;
+        this.participants = participants;
     }
 
     /**
@@ -51,7 +54,7 @@ final class CheckRunner {
      */
     RecordedCheck run(StepContext context, String id, String name, CheckOrder order) {
         RunScope scope = RunScope.of(context);
-        List<Target> chosen = targets(scope, order, skippedHosts.of(context.runId()), values.lost(context.runId()));
+        List<Target> chosen = targets(scope, order, participants.in(context.runId()));
         return run(context, id, name, order, chosen, deployedScripts.of(context));
     }
 
@@ -83,11 +86,12 @@ final class CheckRunner {
         return new RecordedCheck(id, name, order, line, context.now(), results);
     }
 
-    private static List<Target> targets(RunScope scope, CheckOrder order, Set<String> skipped, List<String> lost) {
+    private static List<Target> targets(RunScope scope, CheckOrder order, RunParticipants run) {
+        Set<String> skipped = run.absentFor(Absence.NOT_UP);
         scope.refusal(order.nodes()).ifPresent(why -> {
             throw new CheckNotSent(why);
         });
-        List<Target> targets = scope.remainingOrLost(order.nodes(), lost);
+        List<Target> targets = scope.remainingOrLost(order.nodes(), run.absentFor(Absence.LOST));
         if (targets.isEmpty()) {
             throw new CheckNotSent("All nodes that could answer were left out when the run was started.");
         }

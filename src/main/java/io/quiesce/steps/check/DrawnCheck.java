@@ -22,7 +22,8 @@ import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.planning.RepeatedChecks;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,8 +43,8 @@ final class DrawnCheck implements RepeatedChecks {
     private final SentSteps steps;
     private final ReadOnlyRuns readOnly;
     private final DrawnChanges changes;
-    private final RunValues values;
     private final Battery battery;
+    private final Participants participants;
 
     DrawnCheck(
             CheckRunner runner,
@@ -53,8 +54,8 @@ final class DrawnCheck implements RepeatedChecks {
             SentSteps steps,
             ReadOnlyRuns readOnly,
             DrawnChanges changes,
-            RunValues values,
-            Battery battery) {
+            Battery battery,
+            Participants participants) {
         this.changes = changes;
         this.runner = runner;
         this.results = results;
@@ -62,8 +63,8 @@ final class DrawnCheck implements RepeatedChecks {
         this.diagrams = diagrams;
         this.steps = steps;
         this.readOnly = readOnly;
-        this.values = values;
         this.battery = battery;
+        this.participants = participants;
     }
 
     Outcome run(StepContext context) {
@@ -115,7 +116,7 @@ final class DrawnCheck implements RepeatedChecks {
     /** Had a host died before the plan was made, go-on would have accepted what the plan's checks warn of now. */
     private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
-                || values.lost(context.runId()).isEmpty()
+                || participants.in(context.runId()).absentFor(Absence.LOST).isEmpty()
                 || !battery.goesOn(context.runId())
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()

@@ -5,11 +5,12 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.lease.CheckResults;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.LeaveOut;
-import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunParticipants;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,21 +21,21 @@ import org.springframework.stereotype.Component;
 @Component
 final class CommandTargets {
 
-    private final SkippedHosts skipped;
     private final DrawnChanges changes;
     private final CheckResults checks;
+    private final Participants participants;
 
-    CommandTargets(SkippedHosts skipped, DrawnChanges changes, CheckResults checks) {
-        this.skipped = skipped;
+    CommandTargets(DrawnChanges changes, CheckResults checks, Participants participants) {
         this.changes = changes;
         this.checks = checks;
+        this.participants = participants;
     }
 
-    /** @param lost the nodes that were left out in the course of the run; {@link CommandTurns} passes over those */
-    CommandOrder narrow(StepContext context, CommandOrder selected, List<String> lost) {
-        Set<String> fromStart = new HashSet<>(LeaveOut.of(context.lease()).names());
-        lost.forEach(fromStart::remove);
-        CommandOrder order = selected.without(new LeaveOut(fromStart)).withoutSkipped(skipped.of(context.runId()));
+    /** Keeps the nodes that were lost in the course of the run; {@link CommandTurns} passes over those. */
+    CommandOrder narrow(StepContext context, CommandOrder selected) {
+        RunParticipants run = participants.in(context.runId());
+        CommandOrder order = selected.without(new LeaveOut(run.absentFor(Absence.LEFT_OUT)))
+                .withoutSkipped(run.absentFor(Absence.NOT_UP));
         Map<Boolean, List<Target>> byLine =
                 order.targets().stream().collect(Collectors.partitioningBy(order::hasLineFor));
         List<Target> withoutHook = byLine.getOrDefault(false, List.of());

@@ -15,8 +15,10 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.CommandChecks.FailedCheck;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,11 +45,13 @@ final class CommandTurns {
     private final RunValues values;
     private final CommandRetries retries;
     private final DrawnChanges changes;
+    private final Participants participants;
 
-    CommandTurns(RunValues values, CommandRetries retries, DrawnChanges changes) {
+    CommandTurns(RunValues values, CommandRetries retries, DrawnChanges changes, Participants participants) {
         this.changes = changes;
         this.values = values;
         this.retries = retries;
+        this.participants = participants;
     }
 
     /**
@@ -93,7 +97,7 @@ final class CommandTurns {
         CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
             this.scripts = scripts;
             this.context = context;
-            Set<String> lost = Set.copyOf(values.lost(context.runId()));
+            Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
             this.order = order.withoutSkipped(lost);
             List<String> remaining = names(this.order.targets());
             this.checks = new CommandChecks(this.order, scripts, context.fanOut());

@@ -5,8 +5,9 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -17,14 +18,14 @@ public final class DeployedScripts {
 
     private final DeployedDiagram diagrams;
     private final RunValues values;
-    private final SkippedHosts skipped;
     private final Battery battery;
+    private final Participants participants;
 
-    DeployedScripts(DeployedDiagram diagrams, RunValues values, SkippedHosts skipped, Battery battery) {
+    DeployedScripts(DeployedDiagram diagrams, RunValues values, Battery battery, Participants participants) {
         this.diagrams = diagrams;
         this.values = values;
-        this.skipped = skipped;
         this.battery = battery;
+        this.participants = participants;
     }
 
     public RunScripts of(StepContext context) {
@@ -49,8 +50,10 @@ public final class DeployedScripts {
     }
 
     private Map<String, String> environment(StepContext context) {
-        Map<String, String> variables =
-                ScriptEnvironment.of(context.cluster(), context.runId(), skipped.withLeftOut(context));
+        Map<String, String> variables = ScriptEnvironment.of(
+                context.cluster(),
+                context.runId(),
+                participants.in(context.runId()).exemptFrom(RunPart.COMMANDS));
         if (battery.drives(context.runId())) {
             variables.put(ScriptEnvironment.ON_BATTERY, "yes");
         }

@@ -10,7 +10,8 @@ import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,11 +31,11 @@ public final class DrawnChanges {
     private static final String WHOLE_CLUSTER = "";
 
     private final OpenChanges changes;
-    private final SkippedHosts skipped;
+    private final Participants participants;
 
-    DrawnChanges(OpenChanges changes, SkippedHosts skipped) {
+    DrawnChanges(OpenChanges changes, Participants participants) {
         this.changes = changes;
-        this.skipped = skipped;
+        this.participants = participants;
     }
 
     void beforeSending(StepContext context, CommandOrder order, Collection<Target> targets) {
@@ -105,7 +106,7 @@ public final class DrawnChanges {
         List<String> phrases = ChangeProperties.clears(context);
         if (!phrases.isEmpty()) {
             // a script succeeds although it has left these as they were
-            Set<String> leftAlone = skipped.withLeftOut(context);
+            Set<String> leftAlone = participants.in(context.runId()).exemptFrom(RunPart.COMMANDS);
             changes.closeIf(
                     context,
                     change -> change.is(OpenChange.DRAWN)

@@ -131,8 +131,7 @@ public final class DrawnCommand {
         RunScope scope = RunScope.of(context);
         CommandOrder order = targets.narrow(
                 context,
-                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)),
-                values.lost(context.runId()));
+                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)));
         if (order.targets().isEmpty()) {
             return keepAnswer(context, order, variable, List.of());
         }

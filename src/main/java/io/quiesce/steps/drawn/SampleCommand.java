@@ -28,16 +28,17 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,25 +142,25 @@ final class SampleCommand implements Step {
     private final RunValues values;
     private final Drains drains;
     private final DeployedScripts deployed;
-    private final SkippedHosts skippedHosts;
     private final DrawnChanges changes;
     private final FailedDrains failedDrains;
+    private final Participants participants;
 
     SampleCommand(
             ChosenNodes nodes,
             RunValues values,
             Drains drains,
             DeployedScripts deployed,
-            SkippedHosts skippedHosts,
             DrawnChanges changes,
-            FailedDrains failedDrains) {
+            FailedDrains failedDrains,
+            Participants participants) {
         this.changes = changes;
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
         this.deployed = deployed;
-        this.skippedHosts = skippedHosts;
         this.failedDrains = failedDrains;
+        this.participants = participants;
     }
 
     @Override
@@ -185,7 +186,8 @@ final class SampleCommand implements Step {
         RunScope scope = RunScope.of(context);
         List<Target> remaining = nodes.of(context, scope);
         List<Target> chosen = remaining.isEmpty()
-                ? scope.remainingOrLost(context.input("nodes"), values.lost(context.runId()))
+                ? scope.remainingOrLost(
+                        context.input("nodes"), participants.in(context.runId()).absentFor(Absence.LOST))
                 : remaining;
         String line = specOf(context).command();
         if (chosen.isEmpty()) {
@@ -201,7 +203,7 @@ final class SampleCommand implements Step {
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
         chosen.forEach(target -> command(line, target, placeholders));
         Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
-        Set<String> skipped = new HashSet<>(skippedHosts.of(context.runId()));
+        Set<String> skipped = participants.in(context.runId()).absentFor(Absence.NOT_UP);
         skipped.addAll(passedOver);
         if (poll.asksEvery() && !chosen.isEmpty()) {
             List<Target> targets = SkippedHosts.without(skipped, chosen);

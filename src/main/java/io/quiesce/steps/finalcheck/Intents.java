@@ -13,7 +13,7 @@ import io.quiesce.run.finalcheck.Snapshot;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Participants;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,13 +29,21 @@ final class Intents {
     private final Decisions decisions;
     private final OpenChanges changes;
     private final SeenNodes seen;
+    private final Participants participants;
 
-    Intents(SnapshotProbe probe, Plans plans, Decisions decisions, OpenChanges changes, SeenNodes seen) {
+    Intents(
+            SnapshotProbe probe,
+            Plans plans,
+            Decisions decisions,
+            OpenChanges changes,
+            SeenNodes seen,
+            Participants participants) {
         this.probe = probe;
         this.plans = plans;
         this.decisions = decisions;
         this.changes = changes;
         this.seen = seen;
+        this.participants = participants;
     }
 
     Intent find(StepContext context, FinalCheckRecord run, Snapshot before, Snapshot after) {
@@ -52,7 +60,7 @@ final class Intents {
         Set<Instance> instances = new HashSet<>(ofStack.instances());
 
         Stream.concat(
-                        LeaveOut.of(context.lease()).names().stream(),
+                        participants.in(context.runId()).leftOut().stream(),
                         decisions.objects(run.runId(), Decision::skipsWork).stream())
                 .forEach(name -> (cluster.node(name).isPresent() ? nodes : names).add(name));
         run.reviewed().forEach(row -> instances.add(new Instance(row.name(), row.node())));

@@ -17,15 +17,15 @@ import io.quiesce.steps.applications.HaltApplications;
 import io.quiesce.steps.applications.StartApplications;
 import io.quiesce.steps.drawn.ActByCommand;
 import io.quiesce.steps.drawn.RunCommand;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.switching.ShutDownHosts;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /** Records the debts of a finished run. They determine how its end is labelled. */
@@ -48,6 +48,7 @@ final class KeepDebts implements RunOver {
     private final Debts debts;
     private final ChildRuns children;
     private final Leases leases;
+    private final Participants participants;
 
     KeepDebts(
             List<StackSupport> stacks,
@@ -55,13 +56,15 @@ final class KeepDebts implements RunOver {
             RunValues records,
             Debts debts,
             ChildRuns children,
-            Leases leases) {
+            Leases leases,
+            Participants participants) {
         this.stacks = stacks;
         this.decisions = decisions;
         this.records = records;
         this.debts = debts;
         this.children = children;
         this.leases = leases;
+        this.participants = participants;
     }
 
     @Override
@@ -71,8 +74,7 @@ final class KeepDebts implements RunOver {
             stack.keepCautions(runId);
         }
         Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));
-        Set<String> skipped = new TreeSet<>(decisions.skipped(runId, SkippedHosts.STEPS));
-        skipped.addAll(records.lost(runId));
+        Set<String> skipped = participants.in(runId).absentFor(Absence.SKIPPED_AT_POWER_ON, Absence.LOST);
         debts.keep(runId, DebtKind.NODES_SKIPPED, skipped);
         int leftOut = stepsLeftOut(decisions.of(runId));
         if (leftOut > 0) {
@@ -122,7 +124,7 @@ final class KeepDebts implements RunOver {
 
     /** Returns the hosts, of any stack, that did not shut down because a person skipped them or the plan kept them on. */
     private Set<String> stayOn(String runId) {
-        Set<String> on = new TreeSet<>(decisions.skipped(runId, ShutDownHosts.PHASE));
+        Set<String> on = participants.in(runId).absentFor(Absence.SKIPPED_AT_SHUTDOWN);
         on.addAll(records.kept(runId, ShutDownHosts.KEPT_ON));
         on.removeAll(records.off(runId));
         return on;

@@ -16,6 +16,7 @@ import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.applications.HostByHost;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** What a power failure changes about the plan of its shutdown, and about the next plan. Thread-safe. */
@@ -118,14 +118,6 @@ public final class BatteryPlans implements HostByHost {
                                 lease.runbook(), scope.cluster().stack().shutdownRunbook())
                 ? Finding.needsConsent(node, BatteryCode.STAYS_ON)
                 : Finding.blocks(node, HostCode.MAY_NOT_SHUT_DOWN);
-    }
-
-    /** Returns the nodes that a plan with these findings does not power off. All other steps still include them. */
-    public static Set<String> keptOn(List<Finding> findings) {
-        return findings.stream()
-                .filter(finding -> BatteryCode.STAYS_ON.id().equals(finding.code()))
-                .map(Finding::subject)
-                .collect(Collectors.toSet());
     }
 
     /** Returns a note for each thing that the last shutdown accepted or skipped, if it ran for a power failure. */

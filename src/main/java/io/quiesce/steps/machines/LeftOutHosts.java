@@ -19,9 +19,11 @@ import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Failure;
-import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
@@ -31,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -53,6 +54,7 @@ public final class LeftOutHosts {
     private final SeenNodes seen;
     private final Transcript transcript;
     private final List<StackSupport> stacks;
+    private final Participants participants;
 
     LeftOutHosts(
             LeftOutRows rows,
@@ -66,7 +68,8 @@ public final class LeftOutHosts {
             StepFailures failures,
             SeenNodes seen,
             Transcript transcript,
-            List<StackSupport> stacks) {
+            List<StackSupport> stacks,
+            Participants participants) {
         this.rows = rows;
         this.inventory = inventory;
         this.leases = leases;
@@ -79,6 +82,7 @@ public final class LeftOutHosts {
         this.seen = seen;
         this.transcript = transcript;
         this.stacks = stacks;
+        this.participants = participants;
     }
 
     /** Stores the nodes that a shutdown begins without, in place of earlier ones. Omits those that were shut down. */
@@ -98,7 +102,7 @@ public final class LeftOutHosts {
                     .map(Target::node)
                     .toList();
             if (!nodes.isEmpty()) {
-                Set<String> all = new TreeSet<>(LeaveOut.of(lease).names());
+                Set<String> all = participants.in(lease.runId()).leftOut();
                 all.addAll(nodes);
                 leases.leaveOut(lease, all);
                 values.addLost(lease.runId(), nodes);
@@ -134,7 +138,7 @@ public final class LeftOutHosts {
      */
     public boolean explains(StepFailures.FailedStep step) {
         Failure failure = step.failure();
-        List<String> lost = values.lost(step.runId());
+        Set<String> lost = participants.in(step.runId()).absentFor(Absence.LOST);
         if (StepFailureReason.UNEXPECTED_REBOOT.code().equals(failure.code()) || !lost.containsAll(failure.unclear())) {
             return false;
         }
@@ -152,7 +156,9 @@ public final class LeftOutHosts {
         for (Lease lease : working(shutdown)) {
             Set<String> awaited = awaited(lease.runId());
             inventory.cluster(lease.cluster()).stream()
-                    .flatMap(cluster -> LeaveOut.of(lease).remainingTargets(RunScope.allTargets(cluster)).stream())
+                    .flatMap(cluster ->
+                            SkippedHosts.without(participants.in(lease.runId()).leftOut(), RunScope.allTargets(cluster))
+                                    .stream())
                     .forEach(host ->
                             parts.put(host, awaited.contains(host.node()) ? HostPart.AWAITED : HostPart.DISPENSABLE));
         }

@@ -10,6 +10,7 @@ import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.drawn.RepeatedWaits;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.StackSupport;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +48,7 @@ final class RebootNodes {
     }
 
     List<Target> of(StepContext context) {
-        return nodes.withoutSkipped(context, PHASE).stream()
+        return nodes.takingPartIn(RunPart.REBOOT, context).stream()
                 .filter(target -> !mayStop.isKeptInService(context, target))
                 .toList();
     }

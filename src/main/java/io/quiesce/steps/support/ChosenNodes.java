@@ -3,7 +3,6 @@ package io.quiesce.steps.support;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputHelp;
@@ -28,10 +27,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ChosenNodes {
 
-    private final Decisions decisions;
+    private final Participants participants;
 
-    public ChosenNodes(Decisions decisions) {
-        this.decisions = decisions;
+    public ChosenNodes(Participants participants) {
+        this.participants = participants;
     }
 
     /**
@@ -53,9 +52,9 @@ public final class ChosenNodes {
         return scope.targets(scope.remainingNodes(selector));
     }
 
-    /** Like {@link #of}, but also omits the nodes that a person skipped at the given step beans. */
-    public List<Target> withoutSkipped(StepContext context, Set<String> steps) {
-        Set<String> without = decisions.skipped(context.runId(), steps);
+    /** Like {@link #of}, but also omits the nodes that are exempt from this part. */
+    public List<Target> takingPartIn(RunPart part, StepContext context) {
+        Set<String> without = participants.in(context.runId()).exemptFrom(part);
         return of(context).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();

@@ -12,6 +12,7 @@ import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The nodes that the holder of a lease may work on. Pure. */
 public record RunScope(Lease lease, Cluster cluster) {
@@ -47,7 +48,7 @@ public record RunScope(Lease lease, Cluster cluster) {
     }
 
     /** Returns the remaining nodes or, if there are none, those that were lost on battery: they may be back. */
-    public List<Target> remainingOrLost(String selector, List<String> lost) {
+    public List<Target> remainingOrLost(String selector, Set<String> lost) {
         return targets(
                 leavesOutAll(selector)
                         ? selectedNodes(selector).stream()

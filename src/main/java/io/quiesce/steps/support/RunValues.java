@@ -72,7 +72,7 @@ public final class RunValues {
     }
 
     /** The nodes that died after the approval of a shutdown on battery, and that the run has left out since. */
-    public List<String> lost(String runId) {
+    List<String> lost(String runId) {
         return kept(runId, LOST);
     }
 

@@ -2,18 +2,13 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.rules.model.DrawnAct;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,45 +18,17 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SkippedHosts implements DecisionRule {
 
-    /** The steps at which a person can skip a host that does not come up. */
-    public static final Set<String> STEPS = Set.of(SharedSteps.SWITCH_ON_HOSTS, "waitUntilHostsAnswer");
-
     /** The name under which <i>Check hosts</i> stores the hosts that did not answer. */
     public static final String ABSENT = "hostsAbsent";
 
-    private final Decisions decisions;
     private final DeployedDiagram diagrams;
     private final Transcript transcript;
-    private final RunValues values;
-    private final ReadOnlyRuns readOnlyRuns;
+    private final Participants participants;
 
-    public SkippedHosts(
-            Decisions decisions,
-            DeployedDiagram diagrams,
-            Transcript transcript,
-            RunValues values,
-            ReadOnlyRuns readOnlyRuns) {
-        this.decisions = decisions;
+    public SkippedHosts(DeployedDiagram diagrams, Transcript transcript, Participants participants) {
         this.diagrams = diagrams;
         this.transcript = transcript;
-        this.values = values;
-        this.readOnlyRuns = readOnlyRuns;
-    }
-
-    /** Returns the names of the hosts that later steps leave out. In a status run, these are the absent ones. */
-    public Set<String> of(String runId) {
-        if (readOnlyRuns.is(runId, ReadOnlyRun.Kind.STATUS)) {
-            return Set.copyOf(values.kept(runId, ABSENT));
-        }
-        Set<String> skipped = decisions.skipped(runId, STEPS);
-        return skipped.isEmpty() || mayShutDownLater(diagrams.of(runId).acts()) ? Set.of() : skipped;
-    }
-
-    /** Also has the nodes that the run was started without. Scripts are told to leave all of these alone. */
-    public Set<String> withLeftOut(StepContext context) {
-        Set<String> names = new HashSet<>(of(context.runId()));
-        names.addAll(LeaveOut.of(context.lease()).names());
-        return names;
+        this.participants = participants;
     }
 
     /** Returns the targets that were not skipped, which may be none. */
@@ -99,7 +66,7 @@ public final class SkippedHosts implements DecisionRule {
     @Override
     public void decidedAlone(String runId, String choice, DecisionScope scope) {
         if (choice.equals(Decision.SKIP)
-                && STEPS.contains(scope.step())
+                && participants.meaningOfSkip(scope.step()) == Absence.SKIPPED_AT_POWER_ON
                 && !scope.objects().isEmpty()
                 && !mayShutDownLater(diagrams.of(runId).acts())) {
             transcript.note(

@@ -40,6 +40,11 @@ public interface StackSupport {
         return List.of();
     }
 
+    /** Returns what a skip means at each of the stack's own steps, by bean name. */
+    default Map<String, Absence> skips() {
+        return Map.of();
+    }
+
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
     default Set<String> nodesSwitchedOff(String runId) {
         return Set.of();

@@ -11,10 +11,12 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.HaltAgain;
-import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
@@ -40,10 +42,6 @@ public final class ShutDownHosts implements Step {
 
     private static final String SKIPPING = "These nodes are not shut down. The run goes on with the rest.";
 
-    /** The two steps at which a person can skip a host. */
-    public static final Set<String> PHASE =
-            Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
-
     /** The name under which the step stores the hosts that its plan keeps on. No variable can have this name. */
     public static final String KEPT_ON = "hosts kept on";
 
@@ -56,6 +54,7 @@ public final class ShutDownHosts implements Step {
     private final GoOffRequest request;
     private final HaltAgain haltAgain;
     private final MayStop mayStop;
+    private final Participants participants;
 
     ShutDownHosts(
             PlanCheck plans,
@@ -66,7 +65,8 @@ public final class ShutDownHosts implements Step {
             OwnControllers controllers,
             GoOffRequest request,
             HaltAgain haltAgain,
-            MayStop mayStop) {
+            MayStop mayStop,
+            Participants participants) {
         this.plans = plans;
         this.nodes = nodes;
         this.machines = machines;
@@ -76,18 +76,19 @@ public final class ShutDownHosts implements Step {
         this.request = request;
         this.haltAgain = haltAgain;
         this.mayStop = mayStop;
+        this.participants = participants;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        Set<String> keptOn =
-                BatteryPlans.keptOn(plans.requireApproved(context.runId()).findings());
+        plans.requireApproved(context.runId());
+        Set<String> keptOn = participants.in(context.runId()).absentFor(Absence.KEPT_ON);
         if (!keptOn.isEmpty()) {
             records.keep(context.runId(), KEPT_ON, List.copyOf(keptOn));
         }
         Set<String> off = records.off(context.runId());
-        List<Target> going = nodes.withoutSkipped(context, PHASE).stream()
-                .filter(target -> !off.contains(target.node()) && !keptOn.contains(target.node()))
+        List<Target> going = nodes.takingPartIn(RunPart.SHUTDOWN, context).stream()
+                .filter(target -> !off.contains(target.node()))
                 .toList();
         if (going.isEmpty()) {
             return Outcome.done();

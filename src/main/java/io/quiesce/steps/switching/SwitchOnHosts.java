@@ -11,8 +11,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,7 @@ final class SwitchOnHosts implements Step {
     @Override
     public Outcome run(StepContext context) {
         plans.requireApproved(context.runId());
-        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
+        List<Target> chosen = nodes.takingPartIn(RunPart.POWER_ON, context);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }

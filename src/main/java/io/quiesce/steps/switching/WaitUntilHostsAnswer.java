@@ -11,8 +11,8 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ final class WaitUntilHostsAnswer implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
+        List<Target> chosen = nodes.takingPartIn(RunPart.POWER_ON, context);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
         Map<Target, String> silent = power.notUpYet(context, chosen);

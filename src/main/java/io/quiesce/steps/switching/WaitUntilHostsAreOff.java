@@ -6,8 +6,8 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,8 +37,7 @@ final class WaitUntilHostsAreOff implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        Set<String> keptOn = Set.copyOf(records.kept(context.runId(), ShutDownHosts.KEPT_ON));
-        List<Target> left = SkippedHosts.without(keptOn, nodes.withoutSkipped(context, ShutDownHosts.PHASE));
+        List<Target> left = nodes.takingPartIn(RunPart.SHUTDOWN, context);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", left.size() < nodes.of(context).size()));
         Set<String> off = records.off(context.runId());

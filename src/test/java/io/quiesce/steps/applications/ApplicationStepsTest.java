@@ -77,7 +77,6 @@ class ApplicationStepsTest {
                         run.records,
                         new StoppedApplications(tries.openChanges()),
                         rounds(later),
-                        run.skippedHosts(),
                         run.presenceProbe,
                         new SecondCopyGuard(
                                 tries.openChanges(),

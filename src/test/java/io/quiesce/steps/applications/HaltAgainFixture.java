@@ -20,6 +20,6 @@ public final class HaltAgainFixture {
                 new StoppedApplications(tries.openChanges()),
                 new SpareNodes(),
                 context -> false,
-                run.decisions);
+                run.participants);
     }
 }

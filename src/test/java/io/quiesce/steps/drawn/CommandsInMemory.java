@@ -16,7 +16,6 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.HeldActs;
 import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
@@ -24,8 +23,9 @@ import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.planning.PlanFixtures;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.ParticipantsFixture;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +59,8 @@ final class CommandsInMemory {
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
 
+    private final Participants participants = ParticipantsFixture.of(kept.leases(), decisions);
+
     CommandsInMemory() {
         kept.hold("test-ovs");
         // job directories are held only while the transcript's database shows a lock of the run
@@ -88,10 +90,9 @@ final class CommandsInMemory {
                 CommandSpec.of(SharedSteps.RUN_COMMAND, inputs),
                 PlanFixtures.whole(PlanFixtures.TEST_OVS),
                 placeholders);
-        DrawnChanges changes = new DrawnChanges(
-                new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())),
-                new SkippedHosts(decisions, null, transcript, values, new ReadOnlyRuns(jdbc, clock)));
-        return new CommandTurns(values, retries, changes).next(context, order, scripts(context));
+        DrawnChanges changes =
+                new DrawnChanges(new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())), participants);
+        return new CommandTurns(values, retries, changes, participants).next(context, order, scripts(context));
     }
 
     RunScripts scripts(StepContext context) {

@@ -20,7 +20,6 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lease.ControllersInMemory;
 import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.run.lease.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -33,10 +32,11 @@ import io.quiesce.steps.planning.DrawnActs;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.ParticipantsFixture;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.steps.switching.PowerWait;
@@ -70,7 +70,8 @@ public final class ApprovedRun {
     public final Inventory inventory = inventory();
     public final Decisions decisions =
             TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-    public final ChosenNodes nodes = new ChosenNodes(decisions);
+    public final Participants participants = ParticipantsFixture.of(kept.leases(), decisions);
+    public final ChosenNodes nodes = new ChosenNodes(participants);
     public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
     public final OwnControllers controllers = new OwnControllers(
@@ -90,12 +91,6 @@ public final class ApprovedRun {
 
     public ApprovedRun() {
         kept.hold(CLUSTER);
-    }
-
-    /** No host is skipped, so the diagram is never read. */
-    public SkippedHosts skippedHosts() {
-        ReadOnlyRuns none = new ReadOnlyRuns(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-        return new SkippedHosts(decisions, null, kept.transcript(), records, none);
     }
 
     private static Inventory inventory() {

@@ -87,7 +87,8 @@ class HostStepsTest {
                         new EngineHost(folder.resolve("machine-id")),
                         new BlockerWait(run.settings, run.waits)),
                 HaltAgainFixture.of(run),
-                new SpareNodes());
+                new SpareNodes(),
+                run.participants);
     }
 
     private Outcome waitUntilOff() {

@@ -25,6 +25,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackRemains;
 import io.quiesce.steps.support.StackSupport;
@@ -76,7 +77,7 @@ public final class OpenVStorageSupport implements StackSupport {
     private final ObjectProvider<RebootGate> rebootGate;
     private final ObjectProvider<LiveObstacles> obstacles;
 
-    OpenVStorageSupport(
+    public OpenVStorageSupport(
             ObjectProvider<ShutdownRecords> records,
             ObjectProvider<LeftOnVolumes> leftOnVolumes,
             ObjectProvider<OutstandingOfShutdown> owed,
@@ -99,6 +100,29 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public Map<String, Map<String, StartSetting>> runbooks() {
         return RUNBOOKS;
+    }
+
+    @Override
+    public Map<String, Absence> skips() {
+        return Map.of(
+                "recordRunningVirtualMachines",
+                Absence.SKIPPED_AT_GUEST_STOP,
+                "askVirtualMachinesToStop",
+                Absence.SKIPPED_AT_GUEST_STOP,
+                "sampleVirtualMachines",
+                Absence.SKIPPED_AT_GUEST_STOP,
+                "destroyVirtualMachines",
+                Absence.SKIPPED_AT_GUEST_STOP,
+                "beginFlush",
+                Absence.SKIPPED_AT_FLUSH,
+                "sampleFlush",
+                Absence.SKIPPED_AT_FLUSH,
+                "deleteSnapshots",
+                Absence.SKIPPED_AT_SNAPSHOT_DELETION,
+                "powerOffNodes",
+                Absence.SKIPPED_AT_POWER_OFF,
+                "waitUntilDown",
+                Absence.SKIPPED_AFTER_POWER_OFF);
     }
 
     @Override

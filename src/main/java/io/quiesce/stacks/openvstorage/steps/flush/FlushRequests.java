@@ -8,12 +8,13 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,10 +30,10 @@ final class FlushRequests {
     static final Set<String> STEPS =
             Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
 
-    private final ShutdownRecords records;
+    private final Participants participants;
 
-    FlushRequests(ShutdownRecords records) {
-        this.records = records;
+    FlushRequests(Participants participants) {
+        this.participants = participants;
     }
 
     /** The method of {@link Volumes} to call for each node. */
@@ -69,7 +70,7 @@ final class FlushRequests {
             }
             return reading;
         });
-        List<String> leftOut = records.of(runId).leftOut();
+        Set<String> leftOut = participants.in(runId).exemptFrom(RunPart.FLUSH);
         return new FlushAnswers(plan, sample, PlannedFlush.leftOut(plan, sample, leftOut), silent);
     }
 

@@ -1,12 +1,13 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.rabbitmq.Broker;
 import io.quiesce.stacks.openvstorage.rabbitmq.BrokerProbe;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -15,16 +16,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class Brokers {
 
-    private final Decisions decisions;
+    private final Participants participants;
 
-    Brokers(Decisions decisions) {
-        this.decisions = decisions;
+    Brokers(Participants participants) {
+        this.participants = participants;
     }
 
     /** Returns the brokers in the order in which the masters are switched on. */
     List<Broker> probe(RestartPlan plan, StepContext context) {
-        List<Target> masters =
-                Target.listOf(plan.cluster(), expected(plan.masters(), decisions.skipped(context.runId())));
+        List<Target> masters = Target.listOf(
+                plan.cluster(),
+                expected(plan.masters(), participants.in(context.runId()).exemptFrom(RunPart.CLUSTER_SERVICES)));
         return List.copyOf(context.fanOut()
                 .over(masters, new BrokerProbe(context.runner())::read)
                 .values());

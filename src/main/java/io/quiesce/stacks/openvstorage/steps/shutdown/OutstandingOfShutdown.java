@@ -6,7 +6,6 @@ import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.DebtKind;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.NodeReboots;
@@ -17,8 +16,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
-import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
-import io.quiesce.stacks.openvstorage.steps.flush.DeleteSnapshots;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
@@ -30,15 +27,16 @@ import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.planning.NewPlans;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RecordPerRun;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunParticipants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -51,34 +49,31 @@ public final class OutstandingOfShutdown {
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
-    private final Decisions decisions;
     private final Drains drains;
     private final Cautions cautions;
     private final NodeReboots reboots;
-    private final RunValues values;
     private final Plans stored;
+    private final Participants participants;
 
     OutstandingOfShutdown(
             NewPlans plans,
             ShutdownRecords records,
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
-            Decisions decisions,
             Drains drains,
             Cautions cautions,
             NodeReboots reboots,
-            RunValues values,
-            Plans stored) {
+            Plans stored,
+            Participants participants) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
         this.transcript = transcript;
-        this.decisions = decisions;
         this.drains = drains;
         this.cautions = cautions;
         this.reboots = reboots;
-        this.values = values;
         this.stored = stored;
+        this.participants = participants;
     }
 
     public List<Debt> of(String runId) {
@@ -129,17 +124,14 @@ public final class OutstandingOfShutdown {
     }
 
     private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
-        Set<String> notDeleted = new TreeSet<>(decisions.skipped(runId, Set.of(Step.beanOf(DeleteSnapshots.class))));
-        List<String> lost = values.lost(runId);
+        RunParticipants run = participants.in(runId);
+        Set<String> notDeleted = run.absentFor(Absence.SKIPPED_AT_SNAPSHOT_DELETION);
+        Set<String> lost = run.absentFor(Absence.LOST);
         plan.pools().stream()
                 .filter(pool -> lost.contains(pool.node()))
                 .flatMap(PlannedFlush::volumeKeys)
                 .forEach(notDeleted::add);
-        return new OutstandingAtEnd(
-                plan,
-                records.of(runId),
-                decisions.skipped(runId, Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class))),
-                notDeleted);
+        return new OutstandingAtEnd(plan, records.of(runId), run.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
     }
 
     /** Returns what the run left unflushed when it powered nodes off. */

@@ -3,18 +3,16 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.Participants;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,19 +25,16 @@ import org.springframework.stereotype.Component;
 @Component
 public final class PowerOffGate {
 
-    /** The shared steps that can power nodes off. A node that is skipped there stays on. */
-    private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
-
     private final PlanCheck plans;
     private final ShutdownRecords records;
-    private final Decisions decisions;
     private final PowerOffProbe look;
+    private final Participants participants;
 
-    PowerOffGate(PlanCheck plans, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
+    PowerOffGate(PlanCheck plans, ShutdownRecords records, PowerOffProbe look, Participants participants) {
         this.plans = plans;
         this.records = records;
-        this.decisions = decisions;
         this.look = look;
+        this.participants = participants;
     }
 
     /** @param isOnItsWay whether the debt may clear by waiting */
@@ -58,15 +53,7 @@ public final class PowerOffGate {
     }
 
     PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
-        ShutdownRecord record = records.of(runId);
-        Set<String> leftOut = new TreeSet<>(record.leftOut());
-        // a skip excuses only nodes: a volume or a vPool needs the consent of two people
-        leftOut.removeIf(name -> name.contains("/"));
-        plan.pools().forEach(pool -> leftOut.remove(pool.vpool()));
-        leftOut.addAll(decisions.skipped(runId, GuestsOfPlan.STEPS));
-        leftOut.addAll(decisions.skipped(runId, SHUTTING_DOWN));
-        leftOut.addAll(plan.leftOut());
-        return new PowerOffPreconditions(plan, record, leftOut);
+        return PowerOffPreconditions.of(plan, records.of(runId), participants.in(runId));
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */

@@ -2,7 +2,6 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -16,10 +15,11 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.DrainSettings;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.GoOffRequest;
 import io.quiesce.steps.switching.PowerWait;
@@ -64,9 +64,9 @@ final class PowerOffNodes implements Step {
     private final GoOffRequest request;
     private final DrainSettings settings;
     private final SecondDrain secondDrain;
-    private final Decisions decisions;
     private final LiveObstacles obstacles;
     private final Waits waits;
+    private final Participants participants;
 
     PowerOffNodes(
             ShutdownRecords records,
@@ -76,9 +76,9 @@ final class PowerOffNodes implements Step {
             GoOffRequest request,
             DrainSettings settings,
             SecondDrain secondDrain,
-            Decisions decisions,
             LiveObstacles obstacles,
-            Waits waits) {
+            Waits waits,
+            Participants participants) {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
@@ -86,16 +86,17 @@ final class PowerOffNodes implements Step {
         this.request = request;
         this.settings = settings;
         this.secondDrain = secondDrain;
-        this.decisions = decisions;
         this.obstacles = obstacles;
         this.waits = waits;
+        this.participants = participants;
     }
 
     @Override
     public Outcome run(StepContext context) {
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context)) {
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(
+                plan, records.of(context.runId()), participants.in(context.runId()), context)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {
@@ -129,9 +130,9 @@ final class PowerOffNodes implements Step {
 
     /** A node that was left out on battery after the plan is excused only while it is silent. */
     private Optional<Outcome> guestsOfLostNodes(StepContext context, ShutdownPlan plan, Set<String> going) {
-        LeaveOut leftOut = LeaveOut.of(context.lease());
+        Set<String> leftOut = participants.in(context.runId()).leftOut();
         Map<Target, String> writers = new TreeMap<>();
-        RunningGuests.read(plan, node -> !leftOut.has(node), context)
+        RunningGuests.read(plan, node -> !leftOut.contains(node), context)
                 .running()
                 .forEach((node, guests) -> writers.put(node, PowerOffSentences.machinesRun(guests)));
         return PowerOffSentences.onNodes(OpenVStorageFailureReason.GUESTS_MAY_RUN, writers)
@@ -141,7 +142,7 @@ final class PowerOffNodes implements Step {
     /** To leave a node on excuses its own volumes, but not what its guests still write to those of other nodes. */
     private Optional<Outcome> usedByGuestThatStays(StepContext context, Set<Target> going) {
         SurveyedShutdown approved = context.approvedPlan(SurveyedShutdown.class);
-        Set<String> staying = new TreeSet<>(PowerOffSelection.leftOn(decisions, context.runId()));
+        Set<String> staying = participants.in(context.runId()).absentFor(Absence.SKIPPED_AT_POWER_OFF);
         approved.findings().stream()
                 .filter(finding -> LeaveOutCode.NODE_UP.id().equals(finding.code()))
                 .forEach(finding -> staying.add(finding.subject()));

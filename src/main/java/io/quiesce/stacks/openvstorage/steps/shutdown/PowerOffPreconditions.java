@@ -8,6 +8,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
@@ -17,6 +18,8 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.Sighting;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,15 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
 
     PowerOffPreconditions {
         leftOut = Set.copyOf(leftOut);
+    }
+
+    static PowerOffPreconditions of(ShutdownPlan plan, ShutdownRecord record, RunParticipants run) {
+        Set<String> leftOut = run.exemptFrom(RunPart.POWER_OFF_CHECKS);
+        // a skip excuses only nodes: a volume or a vPool needs the consent of two people
+        leftOut.removeIf(name -> name.contains("/"));
+        leftOut.removeAll(plan.pools().stream().map(PoolToFlush::vpool).toList());
+        leftOut.addAll(plan.leftOut());
+        return new PowerOffPreconditions(plan, record, leftOut);
     }
 
     /** Returns the first debt; empty if the nodes may be powered off. */

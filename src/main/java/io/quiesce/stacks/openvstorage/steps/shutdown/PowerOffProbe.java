@@ -14,6 +14,8 @@ import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.SkippedHosts;
@@ -34,11 +36,14 @@ final class PowerOffProbe {
     private final Transcript transcript;
     private final FlushConsents consents;
     private final PresenceProbe presenceProbe;
+    private final Participants participants;
 
-    PowerOffProbe(Transcript transcript, FlushConsents consents, PresenceProbe presenceProbe) {
+    PowerOffProbe(
+            Transcript transcript, FlushConsents consents, PresenceProbe presenceProbe, Participants participants) {
         this.transcript = transcript;
         this.consents = consents;
         this.presenceProbe = presenceProbe;
+        this.participants = participants;
     }
 
     BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, StepContext context) {
@@ -50,7 +55,8 @@ final class PowerOffProbe {
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
-        List<Target> earlier = SkippedHosts.without(PowerOffSelection.keptOn(context), debts.nodesBefore(going));
+        List<Target> earlier =
+                SkippedHosts.without(participants.in(runId).absentFor(Absence.KEPT_ON), debts.nodesBefore(going));
 
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
         return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings);

@@ -2,7 +2,6 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputKind;
@@ -12,9 +11,8 @@ import io.quiesce.run.step.StepRefused;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.machines.BatteryPlans;
-import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.RunParticipants;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -49,26 +47,11 @@ public final class PowerOffSelection {
 
     /** Returns the selected nodes that the run has not seen down yet, and that neither a person nor the plan leaves on. */
     static List<NodeToPowerOff> stillOn(
-            ShutdownPlan plan, ShutdownRecord record, Decisions decisions, StepContext context) {
-        Set<String> leftOn = plan.ofOneServer() ? Set.of() : leftOn(decisions, context.runId());
-        Set<String> keptOn = keptOn(context);
-        LeaveOut leaveOut = LeaveOut.of(context.lease());
+            ShutdownPlan plan, ShutdownRecord record, RunParticipants run, StepContext context) {
+        Set<String> exempt = run.exemptFrom(plan.ofOneServer() ? RunPart.SINGLE_POWER_OFF : RunPart.POWER_OFF);
         return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
-                .filter(node -> !record.isStopped(node.node())
-                        && !leftOn.contains(node.node())
-                        && !leaveOut.has(node.node())
-                        && !keptOn.contains(node.node()))
+                .filter(node -> !record.isStopped(node.node()) && !exempt.contains(node.node()))
                 .toList();
-    }
-
-    /** Unlike a skip, this excuses neither the guests nor the volumes of these nodes. */
-    static Set<String> keptOn(StepContext context) {
-        return BatteryPlans.keptOn(context.approvedPlan(SurveyedShutdown.class).findings());
-    }
-
-    /** A failure may name a node whose turn comes later. A skip excuses its guests and volumes, so it must stay on. */
-    static Set<String> leftOn(Decisions decisions, String runId) {
-        return decisions.skipped(runId, Set.of(Step.beanOf(PowerOffNodes.class)));
     }
 
     /**

@@ -5,7 +5,6 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.gate.PlanCheck;
@@ -15,9 +14,11 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.RunParticipants;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -38,23 +39,20 @@ public final class RebootGate {
     private final PlanCheck plans;
     private final PowerOffGate powerOff;
     private final Transcript transcript;
-    private final Decisions decisions;
-    private final ShutdownRecords records;
     private final SecondDrain secondDrain;
+    private final Participants participants;
 
     RebootGate(
             PlanCheck plans,
             PowerOffGate powerOff,
             Transcript transcript,
-            Decisions decisions,
-            ShutdownRecords records,
-            SecondDrain secondDrain) {
+            SecondDrain secondDrain,
+            Participants participants) {
         this.plans = plans;
         this.powerOff = powerOff;
         this.transcript = transcript;
-        this.decisions = decisions;
-        this.records = records;
         this.secondDrain = secondDrain;
+        this.participants = participants;
     }
 
     /** See {@link SecondDrain}. Does nothing for nodes that {@link #findUnmetPrecondition} refuses anyway. */
@@ -95,10 +93,11 @@ public final class RebootGate {
     /** A shutdown may be urgent, so it goes on when a person skips a whole node. A reboot can wait. */
     private Optional<Failure> skippedDrain(String runId, String node) {
         String text = "%s was skipped when its %s. Skip this step too, and start a new run for the node.";
-        if (decisions.skipped(runId, GuestsOfPlan.STEPS).contains(node)) {
+        RunParticipants run = participants.in(runId);
+        if (run.exemptFrom(RunPart.GUEST_STOP).contains(node)) {
             return Optional.of(Failure.of(GUESTS_MAY_RUN, STEP, text.formatted(node, "guests were to stop")));
         }
-        return records.of(runId).leftOut().contains(node)
+        return run.exemptFrom(RunPart.FLUSH).contains(node)
                 ? Optional.of(Failure.of(FLUSH_UNFINISHED, STEP, text.formatted(node, "volumes were to be flushed")))
                 : Optional.empty();
     }

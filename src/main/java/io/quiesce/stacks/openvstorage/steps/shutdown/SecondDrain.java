@@ -17,7 +17,6 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SecondFlush;
@@ -27,8 +26,8 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
@@ -48,8 +47,7 @@ public final class SecondDrain {
 
     private static final Set<String> STEPS =
             Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
-    private static final Set<String> FLUSH_STEPS =
-            Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class));
+
     private static final String WAIT = "late writes";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
@@ -64,6 +62,7 @@ public final class SecondDrain {
     private final SecondFlush flush;
     private final MayStop mayStop;
     private final Waits waits;
+    private final Participants participants;
 
     SecondDrain(
             PowerOffGate gate,
@@ -75,7 +74,8 @@ public final class SecondDrain {
             GuestsOfPlan guests,
             SecondFlush flush,
             MayStop mayStop,
-            Waits waits) {
+            Waits waits,
+            Participants participants) {
         this.gate = gate;
         this.records = records;
         this.transcript = transcript;
@@ -86,6 +86,7 @@ public final class SecondDrain {
         this.flush = flush;
         this.mayStop = mayStop;
         this.waits = waits;
+        this.participants = participants;
     }
 
     /** Returns the outcome of the asking step while there is work to do; otherwise empty. */
@@ -124,11 +125,9 @@ public final class SecondDrain {
 
     /** The nodes that were skipped in the drain or lost on battery, and that answer again. They would go off without a flush. */
     private Set<String> recovered(StepContext context, ShutdownPlan plan) {
-        Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
-        nodes.addAll(decisions.skipped(context.runId(), FLUSH_STEPS));
-        nodes.addAll(LeaveOut.of(context.lease()).names());
+        Set<String> nodes = participants.in(context.runId()).toDrainIfBack();
         nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
-        nodes.removeAll(PowerOffSelection.leftOn(decisions, context.runId()));
+
         if (!nodes.isEmpty()) {
             RunningGuests.read(plan, node -> !nodes.contains(node), context)
                     .notRead()

@@ -20,11 +20,10 @@ import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
-import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Participants;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -48,14 +47,21 @@ final class SurveyEnvironment implements PlanSurvey {
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final BatteryPlans battery;
+    private final Participants participants;
 
     SurveyEnvironment(
-            EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes, BatteryPlans battery) {
+            EnvironmentProbe look,
+            NewPlans plans,
+            HostCheck hosts,
+            ChangesInEffect changes,
+            BatteryPlans battery,
+            Participants participants) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
         this.battery = battery;
+        this.participants = participants;
     }
 
     @Override
@@ -78,7 +84,7 @@ final class SurveyEnvironment implements PlanSurvey {
         ShutdownPlan whole =
                 ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
-        Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
+        Set<String> leftOut = participants.in(context.runId()).leftOut();
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
         ShutdownPlan plan = whole.without(leftOut);
         List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);

@@ -1,7 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -9,6 +8,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.switching.PowerWait;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,19 +27,20 @@ final class WaitUntilDown implements Step {
 
     private final ShutdownRecords records;
     private final PowerWait power;
-    private final Decisions decisions;
+    private final Participants participants;
 
-    WaitUntilDown(ShutdownRecords records, PowerWait power, Decisions decisions) {
+    WaitUntilDown(ShutdownRecords records, PowerWait power, Participants participants) {
         this.records = records;
         this.power = power;
-        this.decisions = decisions;
+        this.participants = participants;
     }
 
     @Override
     public Outcome run(StepContext context) {
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         List<Target> waitedFor =
-                PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context).stream()
+                PowerOffSelection.stillOn(plan, records.of(context.runId()), participants.in(context.runId()), context)
+                        .stream()
                         .map(node -> new Target(plan.cluster(), node.node()))
                         .toList();
         Consumer<Target> wentOff =

@@ -1,12 +1,13 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RecordPerRun;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.RunParticipants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -27,14 +28,10 @@ public final class ShutdownRecords {
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
-    /** What people skip at the steps with these bean names is left out of the flush and of the power-off. */
-    private static final Set<String> LEAVING_OUT =
-            Set.of("beginFlush", "sampleFlush", "deleteSnapshots", "powerOffNodes", "waitUntilDown");
-
     private final RunMemos memos;
-    private final Decisions decisions;
-    private final RunValues values;
+
     private final RecordPerRun<ShutdownRecord> records;
+    private final Participants participants;
 
     /** The record of a run, and when it was begun. */
     record DatedShutdownRecord(String run, Instant at, ShutdownRecord record) {
@@ -48,11 +45,11 @@ public final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos memos, Decisions decisions, Leases leases) {
+    ShutdownRecords(RunMemos memos, Leases leases, Participants participants) {
         this.memos = memos;
-        this.decisions = decisions;
-        this.values = new RunValues(memos, leases);
+
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
+        this.participants = participants;
     }
 
     public ShutdownRecord of(String runId) {
@@ -60,10 +57,13 @@ public final class ShutdownRecords {
     }
 
     private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
+        RunParticipants run = participants.in(runId);
+        Set<String> exempt = run.exemptFrom(RunPart.FLUSH);
         // the run of another stack must keep its empty record
-        List<String> lost = stored.equals(ShutdownRecord.EMPTY) ? List.of() : values.lost(runId);
-        return stored.withLeftOut(List.copyOf(decisions.skipped(runId, LEAVING_OUT)))
-                .withLeftOut(lost);
+        if (stored.equals(ShutdownRecord.EMPTY)) {
+            exempt.removeAll(run.leftOut());
+        }
+        return stored.withLeftOut(List.copyOf(exempt));
     }
 
     public void change(String runId, UnaryOperator<ShutdownRecord> change) {

@@ -4,9 +4,7 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
@@ -14,14 +12,14 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.RunPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /** Lists and stops the virtual machines on the nodes of the approved plan, except on nodes that people skipped. */
@@ -31,21 +29,14 @@ public final class GuestsOfPlan {
     /** The name under which the counts of running machines are stored. */
     public static final String DRAIN = "virtual-machines";
 
-    /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
-    public static final Set<String> STEPS = Set.of(
-            Step.beanOf(RecordRunningVirtualMachines.class),
-            Step.beanOf(AskVirtualMachinesToStop.class),
-            Step.beanOf(SampleVirtualMachines.class),
-            Step.beanOf(DestroyVirtualMachines.class));
-
-    private final Decisions decisions;
     private final MayStop mayStop;
     private final ChangesInEffect changes;
+    private final Participants participants;
 
-    GuestsOfPlan(Decisions decisions, MayStop mayStop, ChangesInEffect changes) {
+    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, Participants participants) {
         this.mayStop = mayStop;
-        this.decisions = decisions;
         this.changes = changes;
+        this.participants = participants;
     }
 
     interface StopRequest {
@@ -60,11 +51,8 @@ public final class GuestsOfPlan {
         return RunningGuests.read(plan, leftOut(context)::contains, context);
     }
 
-    /** On battery, a node may have been left out after the plan was made. */
     private Set<String> leftOut(StepContext context) {
-        Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), STEPS));
-        nodes.addAll(LeaveOut.of(context.lease()).names());
-        return nodes;
+        return participants.in(context.runId()).exemptFrom(RunPart.GUEST_STOP);
     }
 
     /** Asks the guests to shut down that run again after the drain. */

@@ -30,6 +30,7 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
+import io.quiesce.steps.support.ParticipantsFixture;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -131,7 +132,8 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(decisions, new SpareNodes(), new ChangesInEffect(openChanges));
+        GuestsOfPlan guests = new GuestsOfPlan(
+                new SpareNodes(), new ChangesInEffect(openChanges), ParticipantsFixture.of(locks.leases(), decisions));
         StepServices services = new StepServices(locks.leases(), null, check, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
                 .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));

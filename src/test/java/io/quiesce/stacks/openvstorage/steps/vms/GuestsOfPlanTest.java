@@ -16,6 +16,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.support.ParticipantsFixture;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +47,7 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(decisions, new SpareNodes(), null)
+        new GuestsOfPlan(new SpareNodes(), null, ParticipantsFixture.of(database.leases(), decisions))
                 .read(
                         plan,
                         new StepContext(

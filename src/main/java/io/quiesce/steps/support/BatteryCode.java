@@ -1,4 +1,4 @@
-package io.quiesce.steps.machines;
+package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.FindingTemplate;

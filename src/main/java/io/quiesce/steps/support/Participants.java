@@ -1,0 +1,114 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The only reader of the stores that say why a node is missing from a run. Thread-safe. */
+@Component
+public final class Participants {
+
+    private static final Map<String, Absence> SHARED_SKIPS = Map.of(
+            SharedSteps.SWITCH_ON_HOSTS,
+            Absence.SKIPPED_AT_POWER_ON,
+            "waitUntilHostsAnswer",
+            Absence.SKIPPED_AT_POWER_ON,
+            SharedSteps.START_APPLICATIONS,
+            Absence.SKIPPED_AT_APPLICATION_START,
+            SharedSteps.HALT_APPLICATIONS,
+            Absence.SKIPPED_AT_APPLICATION_STOP,
+            SharedSteps.PATCH_HOSTS,
+            Absence.SKIPPED_AT_REBOOT,
+            SharedSteps.STOP_AGAIN,
+            Absence.SKIPPED_AT_REBOOT,
+            SharedSteps.REBOOT_HOSTS,
+            Absence.SKIPPED_AT_REBOOT,
+            SharedSteps.SHUT_DOWN_HOSTS,
+            Absence.SKIPPED_AT_SHUTDOWN,
+            "waitUntilHostsAreOff",
+            Absence.SKIPPED_AT_SHUTDOWN);
+
+    private final Map<String, Absence> skips = new HashMap<>(SHARED_SKIPS);
+    private final Leases leases;
+    private final Decisions decisions;
+    private final RunValues values;
+    private final Plans plans;
+    private final ReadOnlyRuns readOnlyRuns;
+    private final DeployedDiagram diagrams;
+
+    public Participants(
+            Leases leases,
+            Decisions decisions,
+            RunValues values,
+            Plans plans,
+            ReadOnlyRuns readOnlyRuns,
+            DeployedDiagram diagrams,
+            List<StackSupport> stacks) {
+        this.leases = leases;
+        this.decisions = decisions;
+        this.values = values;
+        this.plans = plans;
+        this.readOnlyRuns = readOnlyRuns;
+        this.diagrams = diagrams;
+        stacks.forEach(stack -> skips.putAll(stack.skips()));
+    }
+
+    /** The result reads only the stores that a question needs. Keep it no longer than one round of a step. */
+    public RunParticipants in(String runId) {
+        Supplier<List<Decision>> decided = SingletonSupplier.of(() -> decisions.of(runId))::obtain;
+        Supplier<List<String>> lost = SingletonSupplier.of(() -> values.lost(runId))::obtain;
+        return new RunParticipants(reason -> switch (reason) {
+            case LEFT_OUT ->
+                leases.ofRunIfAny(runId).stream()
+                        .flatMap(lease -> LeaveOut.of(lease).names().stream())
+                        .filter(name -> !lost.get().contains(name))
+                        .toList();
+            case LOST -> lost.get();
+            case KEPT_ON -> keptOn(runId);
+            case NOT_UP -> notUp(runId, skipped(decided.get(), Absence.SKIPPED_AT_POWER_ON));
+            default -> skipped(decided.get(), reason);
+        });
+    }
+
+    /** Returns what a skip at the step with this bean name means. */
+    Absence meaningOfSkip(String step) {
+        return skips.getOrDefault(step, Absence.SKIPPED_ELSEWHERE);
+    }
+
+    private List<String> skipped(List<Decision> decided, Absence reason) {
+        return decided.stream()
+                .filter(decision -> decision.is(Decision.SKIP) && meaningOfSkip(decision.step()) == reason)
+                .flatMap(decision -> decision.objects().stream())
+                .toList();
+    }
+
+    private List<String> keptOn(String runId) {
+        return plans.of(runId).stream()
+                .flatMap(plan -> plan.findings().stream())
+                .filter(finding -> BatteryCode.STAYS_ON.id().equals(finding.code()))
+                .map(Finding::subject)
+                .toList();
+    }
+
+    private List<String> notUp(String runId, List<String> skipped) {
+        if (readOnlyRuns.is(runId, ReadOnlyRun.Kind.STATUS)) {
+            return values.kept(runId, SkippedHosts.ABSENT);
+        }
+        return skipped.isEmpty()
+                        || SkippedHosts.mayShutDownLater(diagrams.of(runId).acts())
+                ? List.of()
+                : skipped;
+    }
+}

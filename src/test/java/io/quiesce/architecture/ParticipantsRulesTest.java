@@ -1,0 +1,35 @@
+package io.quiesce.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.support.ProductClasses;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Steps ask {@link Participants} who takes part, and do not combine its stores in ways of their own. */
+class ParticipantsRulesTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    # NodeRounds asks about service groups
+    Decisions.skipped      | NodeRounds
+    RunValues.lost         | Participants
+    BatteryCode.STAYS_ON   | Participants BatteryPlans
+    LeftOutRows.of         | LeftOutHosts
+    # RunScope resolves selectors. The others check a start form, or read the clusters that a site leaves out
+    LeaveOut.of            | Participants RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns
+    ShutdownRecord.leftOut | PowerOffPreconditions
+    """)
+    void onlyTheseClassesReadAStore(String store, String readers) {
+        assertThat(ProductClasses.ALL.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access ->
+                                store.equals(access.getTargetOwner().getSimpleName() + "." + access.getName()))
+                        .filter(access -> !access.getOriginOwner().equals(access.getTargetOwner()))
+                        .map(access -> access.getOriginOwner().getSimpleName()))
+                .containsOnly(readers.split(" "));
+    }
+}

@@ -1,0 +1,96 @@
+package io.quiesce.steps.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Who takes part, by reason and by step. The differences between the rows are deliberate. */
+class RunParticipantsTest {
+
+    private static final String NODE = "n1";
+
+    private static RunParticipants absentFor(Absence... reasons) {
+        return new RunParticipants(reason -> List.of(reasons).contains(reason) ? List.of(NODE) : List.of());
+    }
+
+    private static List<RunPart> exemptions(RunParticipants run) {
+        return Stream.of(RunPart.values())
+                .filter(part -> run.exemptFrom(part).contains(NODE))
+                .toList();
+    }
+
+    @Test
+    void aNodeWithoutAReasonTakesPartInEverything() {
+        assertThat(exemptions(absentFor())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LEFT_OUT", "LOST"})
+    void aNodeThatIsLeftOutIsExemptFromEverythingUntilItAnswers(Absence reason) {
+        assertThat(exemptions(absentFor(reason))).containsExactly(RunPart.values());
+        assertThat(absentFor(reason).toDrainIfBack()).containsExactly(NODE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    KEPT_ON                      | false | SHUTDOWN POWER_OFF SINGLE_POWER_OFF
+    NOT_UP                       | false | COMMANDS APPLICATION_START
+    SKIPPED_AT_POWER_ON          | false | POWER_ON
+    SKIPPED_AT_APPLICATION_START | false | APPLICATION_START
+    SKIPPED_AT_APPLICATION_STOP  | false | APPLICATION_STOP
+    SKIPPED_AT_REBOOT            | false | REBOOT
+    SKIPPED_AT_SHUTDOWN          | false | SHUTDOWN POWER_OFF_CHECKS
+    SKIPPED_AT_GUEST_STOP        | true  | GUEST_STOP POWER_OFF_CHECKS
+    SKIPPED_AT_FLUSH             | true  | FLUSH POWER_OFF_CHECKS
+    SKIPPED_AT_SNAPSHOT_DELETION | false | FLUSH POWER_OFF_CHECKS
+    SKIPPED_AT_POWER_OFF         | false | FLUSH POWER_OFF_CHECKS POWER_OFF
+    SKIPPED_AFTER_POWER_OFF      | false | FLUSH POWER_OFF_CHECKS
+    SKIPPED_ELSEWHERE            | false | ''
+    """)
+    void anyOtherReasonExemptsOnlyFromSomeWork(Absence reason, boolean isDrainedIfBack, String works) {
+        assertThat(exemptions(absentFor(reason)))
+                .map(RunPart::name)
+                .containsExactly((works + " CLUSTER_SERVICES").strip().split(" "));
+        assertThat(absentFor(reason).toDrainIfBack().contains(NODE)).isEqualTo(isDrainedIfBack);
+    }
+
+    @Test
+    void aNodeThatAPersonLeavesOnIsNotDrainedAgain() {
+        assertThat(absentFor(Absence.SKIPPED_AT_FLUSH, Absence.SKIPPED_AT_POWER_OFF)
+                        .toDrainIfBack())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "switchOnHosts, SKIPPED_AT_POWER_ON",
+        "waitUntilHostsAnswer, SKIPPED_AT_POWER_ON",
+        "startApplications, SKIPPED_AT_APPLICATION_START",
+        "haltApplications, SKIPPED_AT_APPLICATION_STOP",
+        "patchHosts, SKIPPED_AT_REBOOT",
+        "rebootHosts, SKIPPED_AT_REBOOT",
+        "shutDownHosts, SKIPPED_AT_SHUTDOWN",
+        "waitUntilHostsAreOff, SKIPPED_AT_SHUTDOWN",
+        "recordRunningVirtualMachines, SKIPPED_AT_GUEST_STOP",
+        "askVirtualMachinesToStop, SKIPPED_AT_GUEST_STOP",
+        "sampleVirtualMachines, SKIPPED_AT_GUEST_STOP",
+        "destroyVirtualMachines, SKIPPED_AT_GUEST_STOP",
+        "beginFlush, SKIPPED_AT_FLUSH",
+        "sampleFlush, SKIPPED_AT_FLUSH",
+        "deleteSnapshots, SKIPPED_AT_SNAPSHOT_DELETION",
+        "powerOffNodes, SKIPPED_AT_POWER_OFF",
+        "waitUntilDown, SKIPPED_AFTER_POWER_OFF",
+        "runCommand, SKIPPED_ELSEWHERE"
+    })
+    void aSkipHasOneMeaningAtEachStep(String step, Absence reason) {
+        assertThat(ParticipantsFixture.of(null, null).meaningOfSkip(step)).isEqualTo(reason);
+    }
+}
