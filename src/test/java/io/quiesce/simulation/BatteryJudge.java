@@ -5,9 +5,7 @@ import io.quiesce.story.scripted.Fault;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges what go-on has reached when the battery is empty. The model must know why a node is still on, and the UPS
@@ -18,11 +16,17 @@ import java.util.stream.Stream;
 record BatteryJudge(Trial trial, Set<String> absent) {
 
     /** These hold up their own host, and those that must go after it. */
-    static final Set<String> OF_ONE_HOST = Set.of("foreign-upgrade", "inhibitor", "application-does-not-stop");
+    static final Set<String> OF_ONE_HOST =
+            Set.of("foreign-upgrade", "inhibitor", "application-does-not-stop", "deaf-guests");
 
-    /** Go-on has to cope with these. After any other, such as a failed command, it may have to ask a person. */
-    private static final Pattern COPED_WITH =
-            Pattern.compile("power-.*|.*dies|hangs|hosts-die-one-by-one|engine-restarts|hold|.*-is-lost");
+    /** With one of these, Quiesce cannot stop a node or cannot see what runs there. The rest of a storage cluster waits. */
+    private static final Set<Fault> HOLDING = Set.of(
+            Fault.FOREIGN_UPGRADE,
+            Fault.INHIBITOR,
+            Fault.APPLICATION_DOES_NOT_STOP,
+            Fault.IGNORES_POWER_OFF,
+            Fault.HANGS_IN_SHUTDOWN,
+            Fault.LIBVIRT_DOWN);
 
     /** @param report sends one more report, and returns its answer */
     void atEnd(Supplier<JsonNode> report) {
@@ -41,6 +45,11 @@ record BatteryJudge(Trial trial, Set<String> absent) {
         on.stream()
                 .filter(node -> !hasCause(node))
                 .forEach(node -> violation("the battery ends with a node on that could be off", node));
+        if (!trial.blackout.needsPerson() && on.stream().noneMatch(this::isHeld)) {
+            world.model
+                    .harmlessWorkLeft()
+                    .forEach(work -> violation("the battery ends with harmless work undone", work));
+        }
         if (asks && !answer.path("state").asText().equals("refused")) {
             violation("a person is asked on battery, and the report is not refused", answer.toString());
         }
@@ -51,9 +60,7 @@ record BatteryJudge(Trial trial, Set<String> absent) {
 
     private boolean hasCause(String node) {
         Model model = trial.world.model;
-        boolean isBroken = trial.struck.stream()
-                .anyMatch(name -> !COPED_WITH.matcher(name).matches() && !OF_ONE_HOST.contains(name));
-        if (isBroken || isHeld(node) || trial.wire.isPatching(node)) {
+        if (trial.blackout.needsPerson() || isHeld(node) || trial.wire.isPatching(node)) {
             return true;
         }
         return !model.standsAlone(node)
@@ -67,8 +74,7 @@ record BatteryJudge(Trial trial, Set<String> absent) {
     }
 
     private boolean isHeld(String node) {
-        return Stream.of(Fault.FOREIGN_UPGRADE, Fault.INHIBITOR, Fault.APPLICATION_DOES_NOT_STOP)
-                .anyMatch(fault -> has(node, fault));
+        return HOLDING.stream().anyMatch(fault -> has(node, fault));
     }
 
     private boolean has(String node, Fault fault) {

@@ -59,6 +59,7 @@ final class Blackout {
     private Optional<Instant> bootedAt = Optional.empty();
 
     private boolean failsAgain;
+    private int struckBefore;
 
     Blackout(Stage stage, Trial trial) {
         this.stage = stage;
@@ -71,6 +72,7 @@ final class Blackout {
         }
         kind = wanted;
         shutDown.clear();
+        struckBefore = trial.struck.size();
         hasStruck = true;
         bootedAt = Optional.empty();
         since = Optional.of(stage.clock.instant());
@@ -152,6 +154,13 @@ final class Blackout {
     /** Whether other nodes may go before this one, because it was silent, being patched or without root on battery. */
     boolean mayLeaveOut(String node) {
         return absent.contains(node);
+    }
+
+    /** Whether a change has failed or stalled on battery, or somebody has started something behind the shutdown's back. */
+    boolean needsPerson() {
+        return trial.struck.stream()
+                .skip(struckBefore)
+                .anyMatch(name -> name.matches("command-(fails|stalls)|.*boots|.*-starts"));
     }
 
     boolean isLastMoment() {

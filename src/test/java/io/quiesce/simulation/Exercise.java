@@ -1,6 +1,7 @@
 package io.quiesce.simulation;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,11 +10,15 @@ import java.util.Map;
  * @param name unique within its model, and made of letters and hyphens
  * @param values the start variables other than cluster and reason
  * @param arrange what is done to the hosts before the start
+ * @param earlier the runs that come first, one after the other, with nothing put back between them
  */
-record Exercise(String name, String runbook, Map<String, Object> values, Runnable arrange) {
+record Exercise(String name, String runbook, Map<String, Object> values, Runnable arrange, List<Exercise> earlier) {
 
     /** The shutdown is started by a power failure, which is approved in advance with go-on. */
     static final String BATTERY = "battery";
+
+    /** Likewise, after another run has stopped a node. */
+    static final String BATTERY_NODE_AWAY = "battery-node-away";
 
     /** Likewise, while a person's plan waits that leaves something out. */
     static final String BATTERY_WITH_DRAFT = "battery-with-draft";
@@ -25,8 +30,16 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
         this(name, runbook, values, () -> {});
     }
 
+    Exercise(String name, String runbook, Map<String, Object> values, Runnable arrange) {
+        this(name, runbook, values, arrange, List.of());
+    }
+
+    Exercise after(Exercise... runs) {
+        return new Exercise(name, runbook, values, arrange, List.of(runs));
+    }
+
     Exercise named(String other) {
-        return new Exercise(other, runbook, values, arrange);
+        return new Exercise(other, runbook, values, arrange, earlier);
     }
 
     Exercise in(Shape shape) {
@@ -34,7 +47,7 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
         if (shape.has(Shape.Trait.BATCHES) && isSeries()) {
             all.put("batchBy", "rack");
         }
-        return new Exercise(name, runbook, all, arrange);
+        return new Exercise(name, runbook, all, arrange, earlier);
     }
 
     boolean isOnBattery() {

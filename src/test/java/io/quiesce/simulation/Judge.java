@@ -73,6 +73,12 @@ final class Judge {
     private final Map<List<String>, String> sentDownBy = new HashMap<>();
     private final Set<String> foundDown = new HashSet<>();
 
+    /** The nodes that were down at the plan of the last Open vStorage shutdown, until a restart has finished. */
+    private final Set<String> downAtShutdown = new HashSet<>();
+
+    /** For each finished restart, the nodes that it was right to leave off. */
+    private final Map<String, List<String>> leftOff = new HashMap<>();
+
     /** For each run that has changed something, whether it has come to its patch or reboot. */
     private final Map<String, Boolean> isPastDrain = new HashMap<>();
 
@@ -92,6 +98,11 @@ final class Judge {
     void begins(StepRound round) {
         step = round;
         services.begins(round);
+        if (round.step().equals("Task_SurveyEnvironment")) {
+            world.model.nodes().stream()
+                    .filter(node -> !world.isUp(node) && !world.model.wentOffWithItsCluster(node))
+                    .forEach(downAtShutdown::add);
+        }
         atBegin = new Hazards(
                 each(this::needs),
                 each(this::losses),
@@ -320,9 +331,16 @@ final class Judge {
     List<String> ended(Ending ending) {
         world.model.runHasEnded(ending.nodes());
         Map<Outage, String> ours = world.ours();
+        if (ending.end().startsWith("End_EnvironmentIsBack")) {
+            List<String> nodes =
+                    downAtShutdown.stream().filter(node -> !world.isUp(node)).toList();
+            Stream.of(ending.run(), parents.apply(ending.run())).forEach(run -> leftOff.put(run, nodes));
+            downAtShutdown.clear();
+        }
         if (BACK.matcher(ending.end()).matches()) {
-
             ours.keySet().stream()
+                    .filter(outage ->
+                            !leftOff.getOrDefault(ending.run(), List.of()).contains(outage.node()))
                     .filter(outage -> ending.nodes().contains(outage.node()) && !isKnowing(ending))
                     .forEach(
                             outage -> report("done with something out of service", "%s, but %s", ending.end(), outage));
@@ -372,8 +390,15 @@ final class Judge {
                         && !isKnowing(ending)
                 ? ending.nodes().stream()
                         .filter(node -> !world.isUp(node) && foundDown.contains(node))
+                        .filter(node ->
+                                !leftOff.getOrDefault(ending.run(), List.of()).contains(node))
                         .toList()
                 : List.of();
+    }
+
+    /** Whether this is the first restart after a shutdown that found a node down. */
+    boolean mayLeaveOff(Ending ending) {
+        return !leftOff.getOrDefault(ending.run(), List.of()).isEmpty();
     }
 
     private boolean isKnowing(Ending ending) {

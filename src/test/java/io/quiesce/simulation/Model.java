@@ -150,8 +150,18 @@ interface Model {
         return false;
     }
 
-    /** Whether the shutdown of this node's cluster has to wait for data, because these nodes have dropped out. */
+    /** Whether the shutdown of this node's cluster has to wait for data that can still be saved, given that these nodes have dropped out. */
     default boolean hasDataAtStake(String node, Set<String> absent) {
+        return false;
+    }
+
+    /** What a waiting shutdown on battery could have made safe by now, and has not. */
+    default List<String> harmlessWorkLeft() {
+        return List.of();
+    }
+
+    /** Whether a shutdown of the whole cluster has powered the node off, and nothing has switched it on since. */
+    default boolean wentOffWithItsCluster(String node) {
         return false;
     }
 

@@ -38,6 +38,7 @@ final class OpenVStorageModel implements Model {
 
     private boolean isWholeShutdown;
     private int changesOfEndedRuns;
+    private int changesBeforeShutdown = Integer.MAX_VALUE;
 
     OpenVStorageModel(Clock clock, Shape shape) {
         hosts = new ScriptedOpenVStorage(clock);
@@ -57,6 +58,12 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public List<Exercise> exercises() {
+        Exercise shutdown = new Exercise("shutdown", "open-vstorage-shutdown", Map.of("powerOffBackend", true), () -> {
+            isWholeShutdown = true;
+            changesBeforeShutdown = hosts.changes().size();
+        });
+        Exercise stop = new Exercise("stop", "open-vstorage-stop-server", Map.of("node", "ovs-e1"));
+        Exercise restart = new Exercise("restart", "open-vstorage-restart", Map.of());
         return List.of(
                 new Exercise("reboot", "open-vstorage-reboot-node", Map.of("node", "ovs-m1", "patch", true)),
                 new Exercise(
@@ -64,11 +71,11 @@ final class OpenVStorageModel implements Model {
                         "open-vstorage-stop-server",
                         Map.of("node", "ovs-m1"),
                         () -> hosts.setMetadataMaster("ovs-e2", "ovs-m1")),
-                new Exercise(
-                        "shutdown",
-                        "open-vstorage-shutdown",
-                        Map.of("powerOffBackend", true),
-                        () -> isWholeShutdown = true),
+                shutdown,
+                shutdown.named("node-away").after(stop),
+                shutdown.named(Exercise.BATTERY_NODE_AWAY).after(stop),
+                shutdown.named("battery-with-node-repaired").after(stop, restart),
+                shutdown.named("battery-with-node-still-away").after(stop, shutdown, restart),
                 new Exercise(
                         "series",
                         "open-vstorage-rolling-reboot",
@@ -153,7 +160,52 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public boolean hasDataAtStake(String node, Set<String> absent) {
-        return hosts.volumeOwners().stream().anyMatch(absent::contains);
+        return mayStillWrite(absent) || cannotFlush() || hasDeafGuest();
+    }
+
+    /** Only its BMC can show that a node has stopped writing. */
+    private boolean mayStillWrite(Set<String> absent) {
+        return hosts.volumeOwners().stream()
+                .filter(absent::contains)
+                .anyMatch(owner -> !hosts.off().contains(owner) || hosts.has(owner, Fault.BMC_DEAD));
+    }
+
+    private boolean cannotFlush() {
+        return hosts.volumeOwners().stream().anyMatch(owner -> hosts.isUp(owner) && hosts.writes.isUnflushed(owner))
+                && (!hosts.isUp(BACKEND)
+                        || !isQuorum(hosts.masters().stream())
+                        || Stream.of(
+                                        Fault.FROZEN_FLUSH,
+                                        Fault.HALTED_VOLUME,
+                                        Fault.STOPPED_VOLUME,
+                                        Fault.VPOOL_NOT_LISTED,
+                                        Fault.FOREIGN_SNAPSHOT)
+                                .anyMatch(hosts::anyHas));
+    }
+
+    private boolean hasDeafGuest() {
+        return guests.stream().anyMatch(guest -> runs(guest) && hosts.has(hosts.homeOf(guest), Fault.DEAF_GUESTS));
+    }
+
+    @Override
+    public List<String> harmlessWorkLeft() {
+        Set<String> silent = nodes().stream()
+                .filter(node -> !hosts.isUp(node) || hosts.has(node, Fault.UNREACHABLE))
+                .collect(Collectors.toSet());
+        return hasDeafGuest() && !cannotFlush() && !mayStillWrite(silent)
+                ? hosts.volumeOwners().stream()
+                        .filter(owner -> hosts.isUp(owner)
+                                && hosts.writersOf(owner).isEmpty()
+                                && hosts.writes.isUnflushed(owner))
+                        .map(owner -> "the flush of " + owner)
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public boolean wentOffWithItsCluster(String node) {
+        int shutDown = hosts.changes().lastIndexOf("shutdown " + node);
+        return shutDown >= changesBeforeShutdown && shutDown > hosts.changes().lastIndexOf("power-on " + node);
     }
 
     @Override

@@ -87,13 +87,20 @@ final class Person {
         this.operator = new Desk(stage.port, "operator");
     }
 
-    void work(Exercise exercise) {
+    private void begin(Exercise exercise) {
+        exercise.arrange().run();
         if (exercise.isOnBattery()) {
             leavePlanWaiting(exercise);
             trial.blackout.strike(Blackout.Kind.LASTS);
-        } else if (!start(exercise.runbook(), exercise.values())) {
+        } else if (!start(exercise.runbook(), exercise.values()) && trial.blows() == 0) {
             throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
         }
+    }
+
+    void work(Exercise exercise) {
+        Deque<Exercise> toCome = new ArrayDeque<>(exercise.earlier());
+        toCome.add(exercise);
+        begin(toCome.remove());
         for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
             stage.time.runUntil(() -> {
                 trial.blackout.poll();
@@ -111,6 +118,8 @@ final class Person {
                 meet(tasks().get(0));
             } else if (!runs().isEmpty()) {
                 repair();
+            } else if (!toCome.isEmpty()) {
+                begin(toCome.remove());
             } else if (!goOn(exercise)) {
                 return;
             }

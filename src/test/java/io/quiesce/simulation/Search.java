@@ -85,7 +85,7 @@ final class Search {
             return;
         }
         for (Person.Fork fork : play(first).person.forks) {
-            boolean isSearchedElsewhere = first.exerciseName().equals(Exercise.BATTERY)
+            boolean isSearchedElsewhere = first.exerciseName().matches("battery.*|node-away")
                     || (first.subject() == Subject.SITE && fork.isInChild());
             if (fork.before().size() >= MAX_MOVES || isSearchedElsewhere) {
                 return;

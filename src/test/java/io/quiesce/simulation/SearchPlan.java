@@ -56,6 +56,7 @@ final class SearchPlan {
         return Stream.concat(subject.shapes().stream(), drawn)
                 .flatMap(shape -> shape.newModel(Clock.systemUTC()).allExercises().stream()
                         .filter(exercise -> !exercise.name().matches("later|battery-with-.*"))
+                        .filter(exercise -> exercise.earlier().isEmpty() || !shape.has(Shape.Trait.HOOKS))
                         .filter(exercise -> exercise.isSeries() || !shape.has(Shape.Trait.BATCHES))
                         .map(exercise -> SingleCase.undisturbed(shape, exercise.name())))
                 .toList();
@@ -93,8 +94,11 @@ final class SearchPlan {
             List<Moment> landmarks = moments.stream()
                     .filter(each -> isFirstChange(each) || each.name.startsWith("Task_Survey"))
                     .toList();
-            return exercise.name().equals(Exercise.BATTERY)
-                    && (landmarks.contains(moment) || (base.subject() != Subject.SITE && moment.suits(Aim.BATTERY)))
+            return Set.of(Exercise.BATTERY, Exercise.BATTERY_NODE_AWAY).contains(exercise.name())
+                    && (landmarks.contains(moment)
+                            || (exercise.earlier().isEmpty()
+                                    && base.subject() != Subject.SITE
+                                    && moment.suits(Aim.BATTERY)))
                     && disturbance.isTriedOnBattery(moment == landmarks.get(0));
         }
 
@@ -103,6 +107,10 @@ final class SearchPlan {
             if (base.subject() == Subject.SITE) {
                 // the steps of a site's clusters are searched with their own stacks
                 return isFirstChange(moment) && visit == 1 && (aim == Aim.NODE || aim == Aim.RUN);
+            }
+            if (!exercise.earlier().isEmpty()) {
+                // each of these runs is also searched alone
+                return isFirstChange(moment) && disturbance.name().matches("peer-dies|abort|power-fails(-twice)?");
             }
             boolean isVariant = VARIANTS.containsKey(base.toString());
             return moment.suits(aim)
@@ -124,6 +132,9 @@ final class SearchPlan {
 
         /** Cases with the same key repeat each other. */
         List<Object> key(Disturbance disturbance) {
+            if (!exercise.earlier().isEmpty()) {
+                return List.of(base, moment.name, disturbance.name());
+            }
             if (disturbance.aim() == Aim.TRANSPORT) {
                 return List.of(moment.name.replaceAll("-\\d+", ""), disturbance.name());
             }

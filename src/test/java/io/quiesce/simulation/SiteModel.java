@@ -105,6 +105,16 @@ final class SiteModel implements Model {
         return partOf(node).hasDataAtStake(node, absent);
     }
 
+    @Override
+    public List<String> harmlessWorkLeft() {
+        return parts.stream().flatMap(part -> part.harmlessWorkLeft().stream()).toList();
+    }
+
+    @Override
+    public boolean wentOffWithItsCluster(String node) {
+        return partOf(node).wentOffWithItsCluster(node);
+    }
+
     private Model partOf(String node) {
         return parts.stream()
                 .filter(part -> part.nodes().contains(node))

@@ -75,7 +75,7 @@ final class Trial {
     void play() {
         Exercise exercise = played.exercise(world.model).in(played.shape());
         stage.saveInventory(world.model, played.shape(), "");
-        exercise.arrange().run();
+
         tell("the cluster is " + played.shape());
         world.model.describe().forEach(this::tell);
         try {
@@ -213,7 +213,7 @@ final class Trial {
                 losses.put(run, judge.services.ended(ending));
                 // a power failure rejects the plan that it finds waiting
                 boolean isPreempted = played.exercise(world.model).isOnBattery() && end.equals("End_PlanWasRejected");
-                if (blows == 0 && !isPreempted) {
+                if (blows == 0 && !isPreempted && !judge.mayLeaveOff(ending)) {
                     undisturbed.add(run);
                 }
                 toBeSummarised.put(run, judge.seenDown(ending).isEmpty() ? List.of() : List.of(" node"));
