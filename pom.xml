@@ -923,6 +923,8 @@
                 <!-- every stack -->
                 <class>io.quiesce.core.facts.CheckOrder</class>
                 <class>io.quiesce.core.facts.RecordedCheck</class>
+                <class>io.quiesce.run.finalcheck.BeforeAndAfter</class>
+                <class>io.quiesce.steps.support.RunParticipants</class>
                 <class>io.quiesce.steps.lifecycle.Repair</class>
                 <class>io.quiesce.steps.support.Sighting</class>
                 <class>io.quiesce.steps.support.StopObstacles</class>
@@ -944,6 +946,12 @@
                 <class>io.quiesce.stacks.openvstorage.restart.FlushProof</class>
                 <class>io.quiesce.stacks.openvstorage.steps.flush.FlushConsent</class>
                 <class>io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.AbsentVolumes</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.FlushAnswers</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.FlushValidity</class>
+                <class>io.quiesce.stacks.openvstorage.steps.shutdown.SecondDrainRules</class>
+                <class>io.quiesce.stacks.openvstorage.steps.state.EarlyFlush</class>
+                <class>io.quiesce.stacks.openvstorage.steps.state.FlushProgress</class>
                 <class>io.quiesce.stacks.openvstorage.volumes.Flush</class>
                 <class>io.quiesce.stacks.openvstorage.volumes.Volume</class>
                 <class>io.quiesce.stacks.openvstorage.volumes.VolumeSample</class>
@@ -977,6 +985,7 @@
               <targetTests>
                 <class>io.quiesce.automation.powerfailure.BatteryPolicyTest</class>
                 <class>io.quiesce.core.facts.RecordedCheckTest</class>
+                <class>io.quiesce.run.finalcheck.BeforeAndAfterTest</class>
                 <class>io.quiesce.run.gate.PlanCheckTest</class>
                 <class>io.quiesce.run.gate.RowMatchTest</class>
                 <class>io.quiesce.run.plan.CommandSpecTest</class>
@@ -990,6 +999,11 @@
                 <class>io.quiesce.stacks.openvstorage.shutdown.ServerFindingsTest</class>
                 <class>io.quiesce.stacks.openvstorage.shutdown.SurveyFindingsTest</class>
                 <class>io.quiesce.stacks.openvstorage.steps.flush.PlannedFlushTest</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.AbsentVolumesTest</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.FlushAnswersTest</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.FlushValidityTest</class>
+                <class>io.quiesce.stacks.openvstorage.steps.flush.FlushProgressTest</class>
+                <class>io.quiesce.stacks.openvstorage.steps.shutdown.SecondDrainRulesTest</class>
                 <class>io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffPreconditionsTest</class>
                 <class>io.quiesce.stacks.openvstorage.volumes.DtlTest</class>
                 <class>io.quiesce.stacks.openvstorage.volumes.FlushTest</class>
@@ -1015,6 +1029,7 @@
                 <class>io.quiesce.steps.planning.ApprovedPlanTest</class>
                 <class>io.quiesce.steps.planning.ReleasedPlanTest</class>
                 <class>io.quiesce.steps.support.DrawnDisruptionTest</class>
+                <class>io.quiesce.steps.support.RunParticipantsTest</class>
                 <class>io.quiesce.steps.support.SightingTest</class>
                 <class>io.quiesce.steps.support.StopObstaclesTest</class>
               </targetTests>

@@ -14,8 +14,8 @@ class ParticipantsRulesTest {
             delimiter = '|',
             textBlock =
                     """
-    # NodeRounds asks about service groups
-    Decisions.skipped      | NodeRounds
+    # these ask about service groups, and about accepted findings after a boot
+    Decisions.skipped      | NodeRounds Surprises
     RunValues.lost         | Participants
     BatteryCode.STAYS_ON   | Participants BatteryPlans
     LeftOutRows.of         | LeftOutHosts

@@ -19,6 +19,7 @@ class SimulationSampleIT extends Simulation {
             "hosts/reboot/Task_HaltApplications-1/command-stalls/db-1/skip/skip/insist",
             "ceph/stop/Task_SwitchOnHosts-1/hangs/ce-1/skip/insist",
             "hosts/seed/2",
+            "ovs/battery-node-away",
             "ovs/stop-server/Task_StartVirtualMachines-1/peer-dies/ovs-m2",
             "hosts+3+peer-health/reboot",
             "hosts+hooks/series/Task_HaltApplications-1/command-fails/db-1/abandon/skip/insist",

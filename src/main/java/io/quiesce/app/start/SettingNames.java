@@ -27,6 +27,7 @@ final class SettingNames {
                     notices.groups.GROUP.webhook notices.groups.GROUP.webhook-form
                     oidc.ca-file oidc.client-id oidc.client-secret-command oidc.client-secret-env oidc.client-secret-file
                     oidc.groups-claim oidc.issuer oidc.label oidc.name-claim oidc.scopes
+                    own-machine-id
                     plan.fresh-for
                     probe.lsof-timeout probe.timeout
                     rabbit.boots-within rabbit.settles-within rabbit.waits-within

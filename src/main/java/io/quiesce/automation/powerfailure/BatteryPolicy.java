@@ -187,7 +187,8 @@ final class BatteryPolicy {
     }
 
     private Optional<BatteryMove> aboutHosts(String run) {
-        List<Host> dead = facts.hosts(host -> host.part() == HostPart.DISPENSABLE && isDead(host.seen()));
+        List<Host> dead = facts.hosts(host -> (host.part() == HostPart.DISPENSABLE && isDead(host.seen()))
+                || (host.part() == HostPart.UNFLUSHED && host.seen().isProvedOff()));
         List<Host> ready = facts.hosts(host -> host.part() == HostPart.LEFT_BEHIND
                 && isOn(host)
                 && !host.seen().isPatching());

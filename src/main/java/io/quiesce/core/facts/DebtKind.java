@@ -5,6 +5,7 @@ public enum DebtKind {
     /** Its objects are clauses that name a loss, such as {@code host db-2 is down}. */
     FINAL_CHECK("problem", "was found by the final check", "were found by the final check"),
     UNFLUSHED("volume", "was not flushed", "were not flushed"),
+    UNVERIFIED("volume", "is unverified", "are unverified"),
     SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
     PROBE_FILES("vPool", "may hold files of a probe", "may hold files of a probe"),
     /** Only the runs of earlier releases have it. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -58,7 +59,7 @@ public final class SeenNodes implements PresenceListener {
                 .list();
     }
 
-    /** Ignores database failures. No change depends on a sighting, so a lost one must not fail the step. */
+    /** Ignores database failures. Steps also probe before they rely on a sighting, so a lost one must not fail them. */
     private static void tryToWrite(Runnable write) {
         try {
             write.run();
@@ -74,9 +75,10 @@ public final class SeenNodes implements PresenceListener {
 
     @Override
     public void wasShutDown(Target target) {
-        tryToWrite(() -> jdbc.sql("update seen_node set shut_down = true where cluster = ? and node = ?")
-                .params(target.cluster(), target.node())
-                .update());
+        tryToWrite(() -> Stream.of("delete from flushed_volume", "update seen_node set shut_down = true")
+                .forEach(change -> jdbc.sql(change + " where cluster = ? and node = ?")
+                        .params(target.cluster(), target.node())
+                        .update()));
     }
 
     /** Returns the nodes that a run has shut down, and that have not been seen up since. */

@@ -3,6 +3,7 @@ package io.quiesce.steps.machines;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.run.lease.Battery;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
@@ -118,6 +119,13 @@ public final class BatteryPlans implements HostByHost {
                                 lease.runbook(), scope.cluster().stack().shutdownRunbook())
                 ? Finding.needsConsent(node, BatteryCode.STAYS_ON)
                 : Finding.blocks(node, HostCode.MAY_NOT_SHUT_DOWN);
+    }
+
+    /** With go-on, the node that Quiesce runs on stays on, instead of blocking the shutdown of the others. */
+    Finding sparingEngineHost(String runId, Finding finding) {
+        return IdentityCode.ENGINE_HOST.id().equals(finding.code()) && battery.leavesOutAbsent(runId)
+                ? Finding.needsConsent(finding.subject(), BatteryCode.ENGINE_STAYS_ON)
+                : finding;
     }
 
     /** Returns a note for each thing that the last shutdown accepted or skipped, if it ran for a power failure. */

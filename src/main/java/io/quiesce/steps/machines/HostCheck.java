@@ -201,6 +201,7 @@ public final class HostCheck {
         goingDown.addAll(rebooting);
         List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
         List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, goingDown, engineHost.ids()));
+        findings.replaceAll(finding -> battery.sparingEngineHost(scope.lease().runId(), finding));
         if (going.isEmpty()) {
             return findings;
         }

@@ -4,8 +4,10 @@ package io.quiesce.steps.machines;
 public enum HostPart {
     /** No approved run works on its cluster now. */
     NONE,
-    /** The run has to hear from it: its data is not safe yet, or it has just been told to go off. */
+    /** The run has to hear from it: it has just been told to go off. */
     AWAITED,
+    /** Its data is not safe yet. The run goes on without it only if its BMC proves that waiting cannot save that data. */
+    UNFLUSHED,
     /** The run can go on without it. */
     DISPENSABLE,
     /** Quiesce has left it out. */
@@ -14,7 +16,7 @@ public enum HostPart {
     LEFT_BEHIND;
 
     public boolean isWorkedOn() {
-        return this == AWAITED || this == DISPENSABLE;
+        return this == AWAITED || this == UNFLUSHED || this == DISPENSABLE;
     }
 
     public boolean isLeftOut() {

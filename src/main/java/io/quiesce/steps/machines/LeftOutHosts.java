@@ -154,13 +154,15 @@ public final class LeftOutHosts {
     public Map<Target, HostPart> partsIn(String shutdown) {
         Map<Target, HostPart> parts = new HashMap<>();
         for (Lease lease : working(shutdown)) {
-            Set<String> awaited = awaited(lease.runId());
+            Map<String, HostPart> needed = new HashMap<>();
+            stacks.forEach(stack ->
+                    stack.nodesWithDataAtStake(lease.runId()).forEach(node -> needed.put(node, HostPart.UNFLUSHED)));
+            awaited(lease.runId()).forEach(node -> needed.put(node, HostPart.AWAITED));
             inventory.cluster(lease.cluster()).stream()
                     .flatMap(cluster ->
                             SkippedHosts.without(participants.in(lease.runId()).leftOut(), RunScope.allTargets(cluster))
                                     .stream())
-                    .forEach(host ->
-                            parts.put(host, awaited.contains(host.node()) ? HostPart.AWAITED : HostPart.DISPENSABLE));
+                    .forEach(host -> parts.put(host, needed.getOrDefault(host.node(), HostPart.DISPENSABLE)));
         }
         List<String> repeatable =
                 repeatableTurns(shutdown).stream().map(TurnProgress::name).toList();
@@ -175,7 +177,7 @@ public final class LeftOutHosts {
     private Set<String> awaited(String runId) {
         Set<String> nodes = new HashSet<>(transcript.powerOffRequests(runId).keySet());
         failures.latest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));
-        stacks.forEach(stack -> nodes.addAll(stack.nodesWithDataAtStake(runId)));
+
         return nodes;
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
 public enum BatteryCode implements FindingCode {
     STAYS_ON(
             "It stays on until the battery is empty, since commands do not run as root there. Shut it down by hand, and set sudo: true in the inventory."),
+    ENGINE_STAYS_ON(
+            "Quiesce itself runs on this node, so it is drained but stays on. Shut it down when the run has ended."),
     ACCEPTED("The shutdown for the power failure ({run}) accepted this: {warning}", "run", "warning"),
     SKIPPED(
             "The shutdown for the power failure ({run}) skipped this cluster, so it may have lost its power unprepared.",

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -97,7 +98,8 @@ public final class Participants {
     private List<String> keptOn(String runId) {
         return plans.of(runId).stream()
                 .flatMap(plan -> plan.findings().stream())
-                .filter(finding -> BatteryCode.STAYS_ON.id().equals(finding.code()))
+                .filter(finding -> Stream.of(BatteryCode.STAYS_ON, BatteryCode.ENGINE_STAYS_ON)
+                        .anyMatch(code -> code.id().equals(finding.code())))
                 .map(Finding::subject)
                 .toList();
     }

@@ -15,7 +15,9 @@ import static io.quiesce.steps.support.Absence.SKIPPED_AT_REBOOT;
 import static io.quiesce.steps.support.Absence.SKIPPED_AT_SHUTDOWN;
 import static io.quiesce.steps.support.Absence.SKIPPED_AT_SNAPSHOT_DELETION;
 
+import io.quiesce.core.command.NodePresence;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -24,6 +26,18 @@ import java.util.stream.Stream;
 
 /** Decides who takes part in each part of a run. Pure: {@link Participants} supplies the stored facts. */
 public final class RunParticipants {
+
+    /** What is known of a node that does not take part. */
+    public enum Away {
+        /** A run has shut it down, nobody has seen it on since, and it is down now. */
+        SHUT_DOWN,
+        /** Like {@link #SHUT_DOWN}, but its BMC or its route does not answer now. */
+        PRESUMED_OFF,
+        /** Its BMC proves that it is off, and it may have crashed. */
+        PROVED_OFF,
+        /** It is on or merely silent, and may still be writing. */
+        MAY_RUN
+    }
 
     private final Function<Absence, Collection<String>> facts;
 
@@ -84,6 +98,32 @@ public final class RunParticipants {
     public Set<String> toDrainIfBack() {
         Set<String> nodes = absentFor(LEFT_OUT, LOST, SKIPPED_AT_GUEST_STOP, SKIPPED_AT_FLUSH);
         nodes.removeAll(absentFor(SKIPPED_AT_POWER_OFF));
+        return nodes;
+    }
+
+    /** @param wasShutDown whether a run has shut the node down, and nobody has seen it on since */
+    public static Away judgeAway(Sighting now, boolean wasShutDown) {
+        if (!Sighting.mayBeOff(now.probe()) || now.presence() == NodePresence.UP) {
+            return Away.MAY_RUN;
+        }
+        if (wasShutDown) {
+            return now.isDown() ? Away.SHUT_DOWN : Away.PRESUMED_OFF;
+        }
+        return now.isProvedOff() ? Away.PROVED_OFF : Away.MAY_RUN;
+    }
+
+    /**
+     * Returns the nodes that a restart leaves alone. Unless a person has left it out, a node stays off only in the first restart after the shutdown that found it down.
+     *
+     * @param downAtShutdown the present state of each node that the shutdown found down
+     */
+    public Set<String> leftAloneByRestart(Map<String, NodePresence> downAtShutdown, boolean isFirstRestart) {
+        Set<String> nodes = leftOut();
+        downAtShutdown.forEach((node, presence) -> {
+            if (isFirstRestart && presence != NodePresence.UP) {
+                nodes.add(node);
+            }
+        });
         return nodes;
     }
 }

@@ -112,7 +112,7 @@ public interface StackSupport {
         return List.of();
     }
 
-    /** Returns the nodes that a shutdown must wait for even if they die on battery, from stored records. */
+    /** Returns the nodes that a shutdown must wait for even if they fall silent on battery, from stored records. */
     default Set<String> nodesWithDataAtStake(String runId) {
         return Set.of();
     }

@@ -70,8 +70,8 @@ public final class PowerWait {
             if (sighting.isDown()) {
                 note(context, target, sighting);
                 shutdowns.close(context, target);
-                wentOff.accept(target);
                 presenceProbe.wasShutDown(target);
+                wentOff.accept(target);
                 controllers.wentOff(context.runId(), target, context.runner());
             } else {
                 up.put(target, sighting);

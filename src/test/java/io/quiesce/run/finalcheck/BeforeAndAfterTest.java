@@ -1,10 +1,12 @@
 package io.quiesce.run.finalcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.api.FinalCheck.Compared;
 import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.core.facts.CheckReport;
+import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.finalcheck.Services.Instance;
@@ -110,6 +112,85 @@ class BeforeAndAfterTest {
                 .containsExactly(Verdict.unknown);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    # subject | after     | intended | problem                                    | state
+    cluster   | WARNING x |          | the check Health has got worse (Slow)      | Slow. New: x.
+    b         | UNKNOWN   |          | the check Health on b cannot tell (Slow)   | Slow.
+    b         | WARNING   | a        | the check Health on b has got worse (Slow) | Slow.
+    b         | CRITICAL  | b        | ''                                         | Slow.
+    """)
+    void namesTheCheckAndItsNode(String subject, String after, String intended, String problem, String state) {
+        assertThat(compare(check(subject, "OK", "Fine."), check(subject, after, "Slow."), List.of(), intended))
+                .extracting(Compared::problem, Compared::after)
+                .containsExactly(tuple(problem, state));
+    }
+
+    @Test
+    void aListThatWasCutHasNoNewObjects() {
+        CheckResult cut = new CheckResult(
+                "Health",
+                "cluster",
+                CheckStatus.WARNING,
+                "Slow.",
+                List.of(),
+                List.of(),
+                null,
+                null,
+                "",
+                true,
+                List.of());
+
+        assertThat(compare(new Snapshot(List.of(HOSTS), List.of(cut)), check("WARNING x", "Slow."), List.of(), null))
+                .extracting(Compared::verdict)
+                .containsExactly(Verdict.same);
+    }
+
+    @Test
+    void namesEachLoss() {
+        Snapshot hosts = new Snapshot(List.of(HOSTS), List.of());
+        List<OpenChange> open = List.of(
+                OpenChange.of("b", OpenChange.DRAWN, "lb", "depooled"),
+                OpenChange.of("", OpenChange.DRAWN, "noout", "noout is set"));
+
+        assertThat(new BeforeAndAfter(hosts, Snapshot.EMPTY, Set.of("a"), open, Intent.NONE, Set.of()).rows())
+                .extracting(Compared::problem, Compared::after)
+                .containsExactlyInAnyOrder(
+                        tuple("host a does not answer", "no answer"),
+                        tuple("depooled on b", "depooled"),
+                        tuple("noout is set", "noout is set"));
+        assertThat(compare(ledger(Placement.FIXED, "a", null), hosts, List.of(), null))
+                .extracting(Compared::problem, Compared::after)
+                .containsExactly(tuple("application ledger on a is out of service", "out of service"));
+        assertThat(compare(ledger(Placement.ANYWHERE, "a", null), Snapshot.EMPTY, List.of(), null))
+                .extracting(Compared::before, Compared::verdict)
+                .containsExactly(tuple("on a", Verdict.unknown));
+    }
+
+    @ParameterizedTest
+    @CsvSource({", intended", "b, noted intended"})
+    void anIntendedOpenChangeIsHiddenOnlyByARowAboutTheSameLoss(String runsOn, String verdicts) {
+        List<OpenChange> open = List.of(OpenChange.of("", OpenChange.DRAWN, "ledger", "ledger is frozen"));
+
+        assertThat(compare(
+                        ledger(Placement.ANYWHERE, "a", null),
+                        ledger(Placement.ANYWHERE, runsOn, null),
+                        open,
+                        "ledger"))
+                .extracting(row -> row.verdict().name())
+                .isEqualTo(words(verdicts));
+    }
+
+    @Test
+    void aCheckThatIsOkOnANodeThatMayBeOutIsUnchanged() {
+        assertThat(compare(check("a", "OK", "Fine."), check("a", "OK", "Fine."), List.of(), "a"))
+                .extracting(Compared::verdict)
+                .containsExactly(Verdict.same);
+    }
+
     private static List<Compared> compare(Snapshot before, Snapshot after, List<OpenChange> open, String intended) {
         Set<String> names = Set.copyOf(words(intended));
         return new BeforeAndAfter(before, after, NODES, open, new Intent(names, names, Set.of()), Set.of("skew"))
@@ -134,7 +215,11 @@ class BeforeAndAfterTest {
     }
 
     private static Snapshot check(String result, String sentence) {
-        CheckReport report = new CheckReport("Health", "cluster");
+        return check("cluster", result, sentence);
+    }
+
+    private static Snapshot check(String subject, String result, String sentence) {
+        CheckReport report = new CheckReport("Health", subject);
         words(result).stream().skip(1).map(object -> object.split("@", -1)).forEach(parts -> {
             report.object(parts[0], sentence);
             if (parts.length > 1) {

@@ -2,13 +2,17 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.step.RunPurpose;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrawnDisruptionTest {
 
@@ -72,5 +76,27 @@ class DrawnDisruptionTest {
                 .isTrue();
         assertThat(List.of(List.of(patch, wait), List.of(wait, other, patch), List.of(wait, sometimes)))
                 .noneMatch(acts -> DrawnDisruption.leadsToReboot(wait.path(), acts));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shutDownHosts, true, TAKE_OUT",
+        "shutDownHosts, false, SHUT_DOWN",
+        "shutDownHosts switchOnHosts, true, REBOOT",
+        "rebootHosts, true, REBOOT",
+        "switchOnHosts, false, BRING_BACK",
+        "actByCommand, true, TAKE_OUT",
+        "actByCommand, false, OTHER",
+        "runCheck, true, OTHER"
+    })
+    void thePurposeOfARunFollowsFromItsUsualPath(String beans, boolean hasNodes, RunPurpose purpose) {
+        DrawnAct afterFailure = at(new Placement(List.of(), List.of(), List.of(), true, true), "Undo", "switchOnHosts");
+        Stream<DrawnAct> usual = Stream.of(beans.split(" "))
+                .map(bean -> PlanFixtures.withProperties(
+                        act(bean, bean), bean.equals("actByCommand") ? Map.of("disrupts", "node") : Map.of()));
+
+        assertThat(DrawnDisruption.purposeOf(
+                        Stream.concat(usual, Stream.of(afterFailure)).toList(), hasNodes))
+                .isEqualTo(purpose);
     }
 }

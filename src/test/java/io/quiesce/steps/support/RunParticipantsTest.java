@@ -2,7 +2,16 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.command.Output;
+import io.quiesce.remote.power.PowerState;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,5 +101,39 @@ class RunParticipantsTest {
     })
     void aSkipHasOneMeaningAtEachStep(String step, Absence reason) {
         assertThat(ParticipantsFixture.of(null, null).meaningOfSkip(step)).isEqualTo(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    # SSH   | BMC | shut down | verdict
+    REFUSED | off | true      | SHUT_DOWN
+    REFUSED |     | true      | SHUT_DOWN
+    NO_WAY  |     | true      | PRESUMED_OFF
+    REFUSED | on  | true      | MAY_RUN
+            |     | true      | MAY_RUN
+    REFUSED | off | false     | PROVED_OFF
+    REFUSED |     | false     | MAY_RUN
+    """)
+    void onlyABmcOrOurOwnShutdownShowsThatANodeNoLongerWrites(
+            NotStarted.Reason ssh, String bmc, boolean wasShutDown, RunParticipants.Away verdict) {
+        CommandResult probe = ssh == null
+                ? new TimedOut(Duration.ZERO, Output.EMPTY, Output.EMPTY, -1)
+                : new NotStarted(ssh, "no answer");
+        Optional<PowerState> power =
+                Optional.ofNullable(bmc).map(word -> word.equals("on") ? new PowerState.On() : new PowerState.Off());
+
+        assertThat(RunParticipants.judgeAway(new Sighting(probe, power), wasShutDown))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void aRestartLeavesANodeAloneOnlyTheFirstTimeAndOnlyWhileItIsOff() {
+        Map<String, NodePresence> down = Map.of("off", NodePresence.DOWN, "on", NodePresence.UP);
+
+        assertThat(absentFor().leftAloneByRestart(down, true)).containsExactly("off");
+        assertThat(absentFor(Absence.LEFT_OUT).leftAloneByRestart(down, false)).containsExactly(NODE);
     }
 }

@@ -59,6 +59,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Map<String, String> volumesOfGuests = new HashMap<>(homesOfGuests);
 
     private final Map<String, String> metadataMasters = new HashMap<>();
+    private final Map<String, String> failedOver = new HashMap<>();
     private final Set<String> withoutLog = new HashSet<>();
     private final Set<String> holdersOfDisks = new HashSet<>();
 
@@ -177,6 +178,12 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         afterReboot.put(holder, () -> logsRestoredAt.put(owner, timeOn(owner).plus(untilCheckup)));
     }
 
+    /** Lets another node run the volume of this one. It has writes that are not in the backend. */
+    public synchronized void failOver(String volume, String owner) {
+        failedOver.put(volume, owner);
+        writes.write(volume);
+    }
+
     /** Mounts a disk of the backend on the node. */
     public synchronized void addDisk(String node) {
         holdersOfDisks.add(node);
@@ -214,7 +221,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
 
     /** Whether the snapshots of the node's volume are uploaded. */
     boolean reachesBackend(String owner) {
-        return isUp(owner)
+        return isUp(failedOver.getOrDefault(owner, owner))
                 && !has(owner, Fault.FROZEN_FLUSH)
                 && (isUp(BACKEND) || holdersOfDisks.stream().anyMatch(this::isUp));
     }
@@ -418,17 +425,18 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         }
         JsonNode request = Json.readTree("a request", line.substring(line.indexOf('{'), line.lastIndexOf('}') + 1));
         List<String> lines = new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read"))));
-        for (String owner : volumeOwners) {
-            Map<String, Object> volume = new HashMap<>(Map.of("vpool", "vpool1", "volume", owner));
+        for (String id : volumeOwners) {
+            String owner = failedOver.getOrDefault(id, id);
+            Map<String, Object> volume = new HashMap<>(Map.of("vpool", "vpool1", "volume", id));
             if (!isUp(owner) || has(owner, Fault.UNREACHABLE)) {
                 volume.put("state", "owner-down");
             } else if (has(owner, Fault.STOPPED_VOLUME)) {
                 volume.put("state", "unreachable");
             } else {
                 volume.put("owner", "vpool1" + machineId(owner));
-                volume.putAll(owner.equals(node) ? ownVolume(node, phase, request) : Map.of("state", "not-local"));
+                volume.putAll(owner.equals(node) ? ownVolume(id, phase, request) : Map.of("state", "not-local"));
             }
-            if (!request.path("except").toString().contains('"' + owner + '"')) {
+            if (!request.path("except").toString().contains('"' + id + '"')) {
                 lines.add(Json.write(volume));
             }
         }
@@ -499,7 +507,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     }
 
     private Map<String, Object> flush(String node, String phase, String snapshot) {
-        if (writes.snapshots(node, snapshot).isEmpty()) {
+        if (!writes.snapshots(node, snapshot).contains(snapshot)) {
             if (has(node, Fault.FOREIGN_SNAPSHOT)) {
                 return Map.of("state", "retry");
             }

@@ -46,8 +46,8 @@ public final class ScriptedWrites {
     }
 
     synchronized void delete(String volume, String name) {
-        snapshots.removeIf(
-                snapshot -> snapshot.volume().equals(volume) && snapshot.name().equals(name));
+        snapshots.removeIf(snapshot -> snapshot.volume().equals(volume)
+                && (snapshot.name().equals(name) || snapshot.name().startsWith(name + ".early-")));
     }
 
     public synchronized void write(String volume) {

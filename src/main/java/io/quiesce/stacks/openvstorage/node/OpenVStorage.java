@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.node;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.Stack;
 import java.util.ArrayList;
@@ -42,5 +43,13 @@ public final class OpenVStorage {
             programs.add("arakoon");
         }
         return List.copyOf(programs);
+    }
+
+    /** Returns the masters and extra nodes of the inventory, which may own volumes. */
+    public static List<String> storageNodes(Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.roles().contains(MASTER) || node.roles().contains(EXTRA))
+                .map(Node::name)
+                .toList();
     }
 }

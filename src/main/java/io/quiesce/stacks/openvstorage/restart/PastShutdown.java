@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.restart;
 
+import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import java.time.Instant;
 import java.util.List;
@@ -44,8 +45,13 @@ public record PastShutdown(
         return isOfServers() && stopped.isEmpty();
     }
 
-    /** Whether the node was down already when the whole environment was shut down. */
-    boolean foundDown(String node) {
+    /** Whether a shutdown of the whole environment went on without this node. It may also have been added since. */
+    public boolean lacks(String node) {
         return !isOfServers() && !roles.containsKey(node) && !stopped.contains(node);
+    }
+
+    /** Whether the node was in the inventory, and down already, when the whole environment was shut down. */
+    public boolean foundDown(String node) {
+        return lacks(node) && Problem.keysOfMissing(node).stream().anyMatch(known::contains);
     }
 }

@@ -11,11 +11,24 @@ public enum RestartCode implements FindingCode {
             + " is started, and there is nothing to compare with. If the masters went down in another order,"
             + " RabbitMQ may need help."),
     UNFLUSHED(
-            "{host} may hold data that is not in the backend: {data}. Keep its disks. Until it is back, start"
+            "{host} may hold data that is not in the backend: {data}. Keep its disks, and those of the nodes that hold its DTLs. Until it is back, start"
                     + " these virtual machines nowhere else. The restart verifies that the data arrives.",
             "host",
             "data"),
-    LEFT_ALONE("The node was not up before the shutdown: it is left as it is."),
+    LEFT_ALONE("This restart leaves the node off. A later restart offers to bring it back."),
+    BROUGHT_BACK(
+            "The node took no part in the last shutdown. It is switched on now, and the guests that Quiesce stopped there are started. If somebody still works on it, start the restart again and name it under Leave out."),
+    CANNOT_BE_LEFT_OUT("A restart can leave out only nodes that do not answer."),
+    AUTOSTART_RUNS_ELSEWHERE(
+            "libvirt may start {vm} when this node boots, but a virtual machine of that name runs on {node}. Two copies can corrupt its disks. Stop it there first, or leave this node out.",
+            "vm",
+            "node"),
+    FLUSHED_ON_BATTERY(
+            "The shutdown on battery did not finish. It had flushed {volumes|1 volume|# volumes}: {volumes}.",
+            "volumes"),
+    NOT_FLUSHED_ON_BATTERY(
+            "The shutdown on battery ended before it had flushed {volumes|1 volume|# volumes}: {volumes}. If the nodes have lost power, keep all their disks: the last writes may be only on the owner and in its DTL.",
+            "volumes"),
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
     MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they come first if they are off now."),
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides what a person should know before a restart. Pure. */
 public final class RestartFindings {
@@ -46,6 +47,7 @@ public final class RestartFindings {
         before.ifPresentOrElse(
                 shutdown -> rules.checkRecord(shutdown, usedBy, states),
                 () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
+        plan.leftAlone().forEach(node -> rules.findings.add(informs(node, RestartCode.LEFT_ALONE)));
         states.forEach(rules::checkPresence);
         plan.unflushed()
                 .forEach(data -> rules.findings.add(needsConsent(
@@ -67,7 +69,11 @@ public final class RestartFindings {
         }
         checkMastersWentOff(shutdown);
         checkNodesAreInInventory(shutdown);
-        plan.leftAlone().forEach(node -> findings.add(informs(node, RestartCode.LEFT_ALONE)));
+        Stream.concat(plan.masters().stream(), plan.extras().stream())
+                .filter(node -> shutdown.lacks(node)
+                        && states.containsKey(node)
+                        && states.get(node).presence() != NodePresence.UP)
+                .forEach(node -> findings.add(needsConsent(node, RestartCode.BROUGHT_BACK)));
     }
 
     /** No run stopped the node. If it is down, a person may be working on it. */

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param backends switched on together, first
  * @param masters switched on one by one in this order, the reverse of the shutdown order
  * @param extras switched on together, after the masters
- * @param leftAlone nodes that were not up before the shutdown: they are not switched on
+ * @param leftAlone nodes that are not switched on
  * @param machines the virtual machines that ran before; these are started and no others
  * @param known keys of problems that were there before the shutdown, see {@link Problem#key}: they are not repaired
  * @param unflushed what earlier runs did not flush; the restart verifies with a snapshot that it reaches the backend
@@ -95,46 +95,51 @@ public record RestartPlan(
      * Makes the plan. Deterministic: the same record and inventory give the same plan.
      *
      * <p>The master that went down last starts first. Only its broker can start without the others, says the
-     * documentation of RabbitMQ 3.3. A master that never went down comes even before it. Backend nodes are started
-     * whether they were up or not, because everything else depends on them. After a stop of single servers the plan
+     * documentation of RabbitMQ 3.3. A master that never went down comes even before it.  After a stop of single servers the plan
      * includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
      *
      * @param before the record of the last shutdown; if empty, roles and order come from the inventory
+     * @param staysOff the nodes to leave alone
+     * @param returningVolumes the volumes that were out of reach at the shutdown, and must work again now
      */
-    public static RestartPlan of(Cluster cluster, Optional<PastShutdown> before) {
-        List<String> leftAlone = cluster.nodes().stream()
-                .filter(node -> isLeftAlone(node, before))
-                .map(Node::name)
-                .toList();
+    public static RestartPlan of(
+            Cluster cluster, Optional<PastShutdown> before, Set<String> staysOff, Set<String> returningVolumes) {
+        List<String> leftAlone =
+                cluster.nodeNames().stream().filter(staysOff::contains).toList();
         Set<String> known = new TreeSet<>(before.map(PastShutdown::known).orElse(List.of()));
+        known.removeAll(returningVolumes);
+        OpenVStorage.storageNodes(cluster).forEach(node -> known.removeAll(Problem.keysOfMissing(node)));
         leftAlone.forEach(node -> known.addAll(Problem.keysOfMissing(node)));
         List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
-        List<String> masters = new ArrayList<>(nodesToStart(cluster, OpenVStorage.MASTER, before));
+        List<String> masters = new ArrayList<>(nodesToStart(cluster, OpenVStorage.MASTER, before, staysOff));
         masters.sort(Comparator.comparing(node -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0));
         return new RestartPlan(
                 cluster.name(),
                 before.map(PastShutdown::run).orElse(""),
-                nodesToStart(cluster, OpenVStorage.BACKEND, before),
+                nodesToStart(cluster, OpenVStorage.BACKEND, before, staysOff),
                 masters,
-                nodesToStart(cluster, OpenVStorage.EXTRA, before),
+                nodesToStart(cluster, OpenVStorage.EXTRA, before, staysOff),
                 leftAlone,
                 before.map(PastShutdown::machines).orElse(List.of()).stream()
-                        .filter(machine -> cluster.node(machine.node()).isPresent())
+                        .filter(machine ->
+                                cluster.node(machine.node()).isPresent() && !staysOff.contains(machine.node()))
                         .toList(),
                 List.copyOf(known));
     }
 
-    private static List<String> nodesToStart(Cluster cluster, Role role, Optional<PastShutdown> before) {
+    private static List<String> nodesToStart(
+            Cluster cluster, Role role, Optional<PastShutdown> before, Set<String> staysOff) {
         return cluster.nodes().stream()
-                .filter(node -> role(node, before).equals(role) && !isLeftAlone(node, before))
+                .filter(node -> role(node, before).equals(role) && !staysOff.contains(node.name()))
                 .map(Node::name)
                 .toList();
     }
 
-    private static boolean isLeftAlone(Node node, Optional<PastShutdown> before) {
-        return before.isPresent()
-                && before.get().foundDown(node.name())
-                && !role(node, before).equals(OpenVStorage.BACKEND);
+    /** Returns the unflushed data that this restart can verify, which needs its node. */
+    public List<UnflushedWrites> toVerify() {
+        return unflushed.stream()
+                .filter(data -> !leftAlone.contains(data.node()))
+                .toList();
     }
 
     /** Returns the role that the node reported before the shutdown, or else its role in the inventory. */
@@ -160,7 +165,7 @@ public record RestartPlan(
         leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
         machines.forEach(
                 machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));
-        unflushed.forEach(data -> acts.add(new PlannedAct(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
+        toVerify().forEach(data -> acts.add(new PlannedAct(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
         return acts;
     }
 

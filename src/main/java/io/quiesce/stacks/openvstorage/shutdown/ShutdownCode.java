@@ -6,8 +6,12 @@ import java.util.List;
 
 /** The findings about the nodes, virtual machines, Arakoon and RabbitMQ before a shutdown. */
 public enum ShutdownCode implements FindingCode {
-    OFF_ALREADY("The node is off already: its port is closed and its power is off. It is left out, and what only it"
-            + " held is not flushed."),
+    OFF_ALREADY(
+            "The node is off already: its port is closed and its power is off. It is left out, and nothing is stopped or flushed there."),
+    FLUSHED_BEFORE("{volumes|1 volume was|# volumes were} flushed when this node went off: {volumes}.", "volumes"),
+    UNVERIFIED(
+            "{volumes|1 volume runs|# volumes run} on no node that is on, and {volumes|stays|stay} unverified: {volumes}. Waiting cannot save that data, so the shutdown goes on.",
+            "volumes"),
     NOT_PROBED("The node was not checked."),
     ETCD_RELEASE("Its configuration lies in etcd, as in the releases 2.7.0 to 2.7.2 of Open vStorage. Quiesce works"
             + " with 2.6 and with later ones."),
@@ -40,6 +44,12 @@ public enum ShutdownCode implements FindingCode {
     VM_TRANSIENT(
             "The virtual machine {vm} is transient: libvirt forgets it when it stops, so Quiesce cannot start it"
                     + " again. Make it persistent with virsh define first, or create it again afterwards.",
+            "vm"),
+    VM_RUNS_QUIESCE(
+            "Quiesce itself runs in the virtual machine {vm}, so it would stop itself before the flush. Move Quiesce to a machine outside this cluster.",
+            "vm"),
+    VM_STAYS_ON(
+            "Quiesce itself runs in the virtual machine {vm}, which keeps running. The other guests stop and their volumes are flushed, but all nodes stay on.",
             "vm"),
     VM_CANNOT_BE_ASKED("The virtual machine {vm} is {state}: it cannot be asked to shut down.", "vm", "state"),
     VM_SHUTTING_DOWN("The virtual machine {vm} is shutting down already.", "vm"),

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -145,6 +146,29 @@ public record ShutdownPlan(
                 only(unknown, node -> !names.contains(node)),
                 disks,
                 List.copyOf(excluded));
+    }
+
+    /** Returns a copy that does not call these volumes unflushed. */
+    public ShutdownPlan withFlushedBefore(Set<String> volumes) {
+        return new ShutdownPlan(
+                cluster,
+                server,
+                machines,
+                pools,
+                only(notFlushed, one -> !volumes.contains(one.volume())),
+                extras,
+                masters,
+                backends,
+                unknown,
+                disks,
+                leftOut);
+    }
+
+    /** Returns the node that owned each volume to flush when the plan was made, in a new map. */
+    public Map<String, String> owners() {
+        Map<String, String> owners = new TreeMap<>();
+        pools.forEach(pool -> pool.volumes().forEach(volume -> owners.put(pool.vpool() + "/" + volume, pool.node())));
+        return owners;
     }
 
     /** Returns the display names of the volumes that a person excluded at the start. */

@@ -120,7 +120,7 @@ public record Survey(
         return NodeReadings.answerOf(target, machines);
     }
 
-    List<VirtualMachine> machinesToStop(Target target) {
+    public List<VirtualMachine> machinesToStop(Target target) {
         return VirtualMachines.notStopped(
                 machinesOn(target).map(MachineListing::machines).orElse(List.of()));
     }

@@ -44,8 +44,14 @@ public final class SurveyFindings {
 
     /** All findings, the gravest first. Identity and clock belong to the host check of all stacks. */
     public static List<Finding> of(Survey survey) {
+        return of(survey, Set.of());
+    }
+
+    /** @param explained the volumes that get findings of their own, because their node is off */
+    public static List<Finding> of(Survey survey, Set<String> explained) {
         SurveyFindings rules = new SurveyFindings(survey);
-        rules.checkNodes(OpenVStorage.targets(survey.cluster()), survey.volumeSample());
+        rules.checkNodes(
+                OpenVStorage.targets(survey.cluster()), survey.volumeSample().without(explained));
         rules.checkThatAMasterExists();
         rules.checkArakoon();
         rules.checkRabbitMq();

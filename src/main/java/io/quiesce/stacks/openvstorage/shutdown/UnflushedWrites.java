@@ -2,6 +2,8 @@ package io.quiesce.stacks.openvstorage.shutdown;
 
 import io.quiesce.core.facts.Naming;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,31 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
     public UnflushedWrites {
         volumes = List.copyOf(volumes);
         disks = List.copyOf(disks);
+    }
+
+    /**
+     * Groups volumes of unknown size.
+     *
+     * @param owners the node of each volume
+     * @param names the display name of each volume that has one
+     */
+    public static List<UnflushedWrites> byNode(Map<String, String> owners, Map<String, String> names) {
+        return new TreeSet<>(owners.values())
+                .stream()
+                        .map(node -> {
+                            List<String> keys = owners.keySet().stream()
+                                    .filter(key -> node.equals(owners.get(key)))
+                                    .sorted()
+                                    .toList();
+                            return new UnflushedWrites(
+                                    node,
+                                    keys,
+                                    keys.stream()
+                                            .map(key -> names.getOrDefault(key, key))
+                                            .toList(),
+                                    0);
+                        })
+                        .toList();
     }
 
     /** Adds what another run left on the same node. */
@@ -50,7 +77,7 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
 
     /** What people must know until a restart has seen the data in the backend. */
     public String warning() {
-        return "%s may hold data that is not in the backend: %s. Keep its disks. Do not start the virtual machines that use this data on another node; the restart runbook is safe."
+        return "%s may hold data that is not in the backend: %s. Keep its disks, and those of the nodes that hold its DTLs. Do not start the virtual machines that use this data on another node; the restart runbook is safe."
                 .formatted(holder(), what());
     }
 }

@@ -63,7 +63,9 @@ public final class OpenVStorageSupport implements StackSupport {
 
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
             Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
-            Map.entry(SurveyedRestart.RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
+            Map.entry(
+                    SurveyedRestart.RESTART,
+                    Map.of("drainLimit", StartSetting.DRAIN_LIMIT, LeaveOut.SETTING, StartSetting.LEAVE_OUT)),
             Map.entry(OpenVStorage.STACK.statusRunbook(), Map.of()),
             Map.entry(CheckEnvironment.HEALTH_CHECK, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
             Map.entry("open-vstorage-stop-server", SERVER_SETTINGS),

@@ -57,4 +57,21 @@ public record VolumeSample(
     public Map<String, List<Volume>> volumesByVPool() {
         return volumes.stream().collect(Collectors.groupingBy(Volume::vpool));
     }
+
+    public VolumeSample without(Set<String> keys) {
+        return new VolumeSample(
+                volumes.stream().filter(volume -> !keys.contains(volume.key())).toList(),
+                holders,
+                faults,
+                silentPools,
+                notRead);
+    }
+
+    /** Returns the keys of the volumes that no answering node claims. */
+    public List<String> withoutOwner() {
+        return volumes.stream()
+                .filter(volume -> volume.state().lacksOwner())
+                .map(Volume::key)
+                .toList();
+    }
 }

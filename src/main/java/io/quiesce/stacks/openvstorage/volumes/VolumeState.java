@@ -64,7 +64,12 @@ public enum VolumeState {
         return compareTo(NOT_LOCAL) < 0;
     }
 
-    static VolumeState of(String word) {
+    /** Whether no node that answers claims the volume, as when its owner is off. */
+    public boolean lacksOwner() {
+        return this == OWNER_DOWN || this == UNOWNED;
+    }
+
+    public static VolumeState of(String word) {
         return Arrays.stream(values())
                 .filter(state -> state.word().equals(word))
                 .findFirst()

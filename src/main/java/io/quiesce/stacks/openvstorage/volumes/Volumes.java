@@ -124,7 +124,7 @@ public final class Volumes {
                         .describedAsPoll("whether the backend has the snapshots"));
     }
 
-    /** Removes the snapshot from each volume that the node owns and looks whether it is gone; may be repeated. */
+    /** Removes the snapshot, with its early ones, from each volume that the node owns and looks whether it is gone; may be repeated. */
     public Reading<VolumeReport> end(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,

@@ -112,15 +112,20 @@ def poll(client, volume):
     return {'state': 'pending'} if stored is None else {'state': 'pending', 'bytes': int(stored)}
 
 
+def of_run(client, volume):
+    """The snapshot of the flush, and those that the run made before it on battery."""
+    return [name for name in client.list_snapshots(volume) if name == snapshot or name.startswith(snapshot + '.early-')]
+
+
 def end(client, volume):
-    if snapshot not in client.list_snapshots(volume):
-        return {'state': 'cleaned'}
-    try:
-        client.delete_snapshot(volume, snapshot)
-    except Exception as fault:
-        if type(fault).__name__ != 'SnapshotNotFoundException':
-            return dict(why(fault), state='left')
-    return {'state': 'left' if snapshot in client.list_snapshots(volume) else 'cleaned'}
+    names = of_run(client, volume)
+    for name in names:
+        try:
+            client.delete_snapshot(volume, name)
+        except Exception as fault:
+            if type(fault).__name__ != 'SnapshotNotFoundException':
+                return dict(why(fault), state='left')
+    return {'state': 'left' if names and of_run(client, volume) else 'cleaned'}
 
 
 def metadata_servers(info):

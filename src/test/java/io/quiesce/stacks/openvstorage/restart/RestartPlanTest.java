@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -37,13 +38,17 @@ class RestartPlanTest {
                 List.of("e1/ovs-workers"));
     }
 
+    private RestartPlan planAfter(Optional<PastShutdown> before) {
+        return RestartPlan.of(cluster, before, Set.of(), Set.of());
+    }
+
     private RestartPlan plan(String... stopped) {
-        return RestartPlan.of(cluster, Optional.of(before(List.of(stopped))));
+        return planAfter(Optional.of(before(List.of(stopped))));
     }
 
     private List<Finding> findings(
             Optional<PastShutdown> before, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
-        return RestartFindings.of(cluster, RestartPlan.of(cluster, before), before, usedBy, states);
+        return RestartFindings.of(cluster, planAfter(before), before, usedBy, states);
     }
 
     private Optional<PastShutdown> allMastersStopped() {
@@ -76,11 +81,23 @@ class RestartPlanTest {
     void aNodeThatWasNotUpBeforeIsLeftAloneAndItsAbsenceIsKnown() {
         roles.remove("e2");
 
-        RestartPlan plan = plan("m1");
+        RestartPlan plan = RestartPlan.of(cluster, allMastersStopped(), Set.of("e2"), Set.of());
 
         assertThat(plan.extras()).containsExactly("e1");
         assertThat(plan.leftAlone()).containsExactly("e2");
         assertThat(plan.known()).contains("e1/ovs-workers", "e2/node");
+    }
+
+    @Test
+    void aNodeThatWasAddedSinceTakesPartWithAWarning() {
+        roles.remove("e2");
+
+        assertThat(allMastersStopped().orElseThrow().foundDown("e2")).isFalse();
+        assertThat(findings(
+                        allMastersStopped(),
+                        Optional.empty(),
+                        Map.of("e2", new PresenceBeforeRestart(NodePresence.DOWN, "down"))))
+                .contains(Finding.needsConsent("e2", RestartCode.BROUGHT_BACK));
     }
 
     /** The node was off during a partial shutdown, came up, and was then stopped alone. */
@@ -114,7 +131,7 @@ class RestartPlanTest {
 
     @Test
     void withoutARecordTheInventoryHasToDo() {
-        RestartPlan plan = RestartPlan.of(cluster, Optional.empty());
+        RestartPlan plan = planAfter(Optional.empty());
 
         assertThat(plan.shutdown()).isEmpty();
         assertThat(plan.masters()).containsExactly("m1", "m2", "m3");
@@ -128,14 +145,14 @@ class RestartPlanTest {
         assertThat(plan("m1", "m2").hash()).isEqualTo(plan("m1", "m2").hash()).matches("[0-9a-f]{64}");
         assertThat(plan("m1", "m2").hash()).isNotEqualTo(plan("m2", "m1").hash());
         RestartPlan withMachine =
-                RestartPlan.of(cluster, Optional.of(before(List.of("m1", "m2"), new MachineToStart("e1", "web01"))));
+                planAfter(Optional.of(before(List.of("m1", "m2"), new MachineToStart("e1", "web01"))));
         assertThat(withMachine.hash()).isNotEqualTo(plan("m1", "m2").hash());
     }
 
     @Test
     void unflushedDataIsAWarningAboutItsHostAndAChangeOfThePlan() {
         Optional<PastShutdown> before = allMastersStopped();
-        RestartPlan plain = RestartPlan.of(cluster, before);
+        RestartPlan plain = planAfter(before);
         RestartPlan plan =
                 plain.withUnflushed(List.of(new UnflushedWrites("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
 
@@ -163,8 +180,7 @@ class RestartPlanTest {
         PastShutdown before = before(
                 List.of("m1", "m2", "m3"), new MachineToStart("gone", "web01"), new MachineToStart("e1", "db01"));
 
-        assertThat(RestartPlan.of(cluster, Optional.of(before)).machines())
-                .containsExactly(new MachineToStart("e1", "db01"));
+        assertThat(planAfter(Optional.of(before)).machines()).containsExactly(new MachineToStart("e1", "db01"));
         needsConsent(findings(Optional.of(before), Optional.empty(), Map.of()), RestartCode.VM_LOST_ITS_NODE, "web01");
     }
 
@@ -172,7 +188,10 @@ class RestartPlanTest {
     void aPlanWithoutAMasterBlocks() {
         roles.keySet().removeIf(node -> node.startsWith("m"));
 
-        assertThat(findings(Optional.of(before(List.of())), Optional.empty(), Map.of()))
+        Optional<PastShutdown> before = Optional.of(before(List.of()));
+        RestartPlan plan = RestartPlan.of(cluster, before, Set.of("m1", "m2", "m3"), Set.of());
+
+        assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
                 .anyMatch(finding -> finding.severity() == FindingSeverity.BLOCKS);
     }
 

@@ -296,6 +296,17 @@ class VolumesTest {
     }
 
     @Test
+    void anEarlySnapshotProvesNothingAndIsDeletedWithTheRuns() throws IOException {
+        vp1(
+                "'a': {'owner': 'vp1M1', 'snapshots': [{'name': '%s.early-1', 'in_backend': true}, {'name': '%<s0', 'in_backend': true}]}"
+                        .formatted(SNAPSHOT));
+
+        assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
+        assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
+        assertThat(stored().findValuesAsText("name")).containsExactly(SNAPSHOT + "0");
+    }
+
+    @Test
     void triesAgainLaterWhileAnEarlierSnapshotIsOnItsWay() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'hourly', 'in_backend': false}]}");
 

@@ -6,14 +6,11 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -44,7 +41,11 @@ public final class BeginFlush implements Step {
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushRequests.STEPS))) {
+        String lastAnswer = decisions
+                .latestAbout(runId, FlushRequests.STEPS)
+                .map(Decision::choice)
+                .orElse("");
+        if (FlushValidity.hasOutdatedSnapshots(records.of(runId), lastAnswer)) {
             Outcome removed = requests.run(context, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
@@ -56,7 +57,7 @@ public final class BeginFlush implements Step {
             if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
                     .running()
                     .isEmpty()) {
-                records.change(runId, record -> record.withSecondFlush(SecondFlushState.DUE));
+                records.requireSecondFlush(runId, List.of());
             }
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {
@@ -64,11 +65,5 @@ public final class BeginFlush implements Step {
             }
             return Outcome.failed(FlushSentences.stuck(name(), begun, stuck));
         });
-    }
-
-    /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
-    static boolean isRetry(ShutdownRecord record, Optional<Decision> last) {
-        return record.flushed()
-                && last.filter(decision -> decision.is(Decision.RETRY)).isPresent();
     }
 }

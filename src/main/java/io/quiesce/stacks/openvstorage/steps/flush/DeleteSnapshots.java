@@ -36,7 +36,7 @@ public final class DeleteSnapshots implements Step {
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
         return requests.run(context, name(), Volumes::end, ended -> {
-            List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
+            List<Volume> left = ended.unfinished();
             if (!left.isEmpty()) {
                 // another try may delete them
                 return Outcome.disturbed(FlushSentences.undeleted(name(), ended, left));

@@ -53,18 +53,18 @@ public final class FlushAfterRestart {
      * @return the doubt about each node whose data has not arrived; empty while the upload deserves more time
      */
     public Optional<Map<String, String>> verify(StepContext context, RestartPlan plan) {
-        if (plan.unflushed().isEmpty()) {
+        if (plan.toVerify().isEmpty()) {
             return Optional.of(Map.of());
         }
         // stored first, so that the clean-up after an abort finds the snapshots
         debts.keep(
                 context.runId(),
                 DebtKind.SNAPSHOTS,
-                plan.unflushed().stream().flatMap(data -> data.disks().stream()).toList());
+                plan.toVerify().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
         List<String> uploading = context.waited().compareTo(TIMEOUT) >= 0
                 ? List.of()
-                : plan.unflushed().stream()
+                : plan.toVerify().stream()
                         .filter(data -> FlushProof.isUploading(data, sample))
                         .map(data -> "Not in the backend yet: " + data.what())
                         .toList();
@@ -74,7 +74,7 @@ public final class FlushAfterRestart {
         }
         removeSnapshots(context, plan).forEach(context::note);
         Map<String, String> doubts = new TreeMap<>();
-        for (UnflushedWrites data : plan.unflushed()) {
+        for (UnflushedWrites data : plan.toVerify()) {
             Optional<String> doubt = FlushProof.doubt(data, sample);
             doubt.ifPresent(why -> doubts.put(data.node().isEmpty() ? plan.cluster() : data.node(), why));
             keepStatement(context, plan.cluster(), data, doubt);
@@ -126,7 +126,8 @@ public final class FlushAfterRestart {
     private static VolumeSample ask(StepContext context, RestartPlan plan, FlushRequest request) {
         Optional<Cluster> cluster = context.findCluster();
         List<String> nodes = cluster.map(Cluster::nodeNames).orElse(List.of()).stream()
-                .filter(node -> plan.unflushed().stream()
+                .filter(node -> !plan.leftAlone().contains(node))
+                .filter(node -> plan.toVerify().stream()
                         .anyMatch(data -> data.node().isEmpty() || data.node().equals(node)))
                 .toList();
         if (nodes.isEmpty()) {

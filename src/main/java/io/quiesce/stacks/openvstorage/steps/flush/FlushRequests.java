@@ -6,20 +6,29 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.RunParticipants;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Sends one request of a flush to all nodes of the approved plan that serve a vPool, at the same time. */
@@ -31,9 +40,13 @@ final class FlushRequests {
             Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
 
     private final Participants participants;
+    private final ShutdownRecords records;
+    private final AbsentOwners absentOwners;
 
-    FlushRequests(Participants participants) {
+    FlushRequests(Participants participants, ShutdownRecords records, AbsentOwners absentOwners) {
         this.participants = participants;
+        this.records = records;
+        this.absentOwners = absentOwners;
     }
 
     /** The method of {@link Volumes} to call for each node. */
@@ -41,21 +54,13 @@ final class FlushRequests {
         Reading<VolumeReport> ask(Volumes volumes, Target target, List<VPoolAccess> pools, String snapshot);
     }
 
-    /**
-     * The combined answers of all nodes.
-     *
-     * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that a person decided to go on without
-     * @param silent nodes that did not answer at all
-     */
-    record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, Set<String> silent) {
-
-        /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
-        Optional<Failure> silence(String step) {
-            return PlannedFlush.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
-        }
+    FlushAnswers ask(StepContext context, FlushRequest request) {
+        boolean hasWriters = records.of(context.runId()).secondFlush() == SecondFlushState.DUE;
+        return ask(context, request, LeftoverNames.snapshot(context.runId()), volume -> !hasWriters);
     }
 
-    FlushAnswers ask(StepContext context, FlushRequest request) {
+    /** @param isIdle accepts the volumes that are flushed once this snapshot has arrived */
+    FlushAnswers ask(StepContext context, FlushRequest request, String snapshot, Predicate<String> isIdle) {
         String runId = context.runId();
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         Volumes volumes = new Volumes(context.runner());
@@ -63,15 +68,32 @@ final class FlushRequests {
         VolumeSample sample = PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
             // where all nodes are asked, a stopped volume shows as one that nobody owns
             List<String> expected = plan.ofOneServer() ? PlannedFlush.expectedOn(plan, target) : List.of();
-            Reading<VolumeReport> reading =
-                    request.ask(volumes.expecting(expected), target, pools, LeftoverNames.snapshot(runId));
+            Reading<VolumeReport> reading = request.ask(volumes.expecting(expected), target, pools, snapshot);
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
             }
             return reading;
         });
-        Set<String> leftOut = participants.in(runId).exemptFrom(RunPart.FLUSH);
-        return new FlushAnswers(plan, sample, PlannedFlush.leftOut(plan, sample, leftOut), silent);
+        records.changeProgress(runId, progress -> progress.after(plan, sample, isIdle));
+        RunParticipants run = participants.in(runId);
+        return new FlushAnswers(
+                plan,
+                plan.ofOneServer() ? sample : withoutAbsentVolumes(context, plan, sample, run),
+                PlannedFlush.leftOut(plan, sample, run.exemptFrom(RunPart.FLUSH)),
+                silent);
+    }
+
+    /** A volume is dropped only while no node claims it. One that has failed over is flushed like any other. */
+    private VolumeSample withoutAbsentVolumes(
+            StepContext context, ShutdownPlan plan, VolumeSample sample, RunParticipants run) {
+        Map<String, String> owners = records.of(context.runId()).progress().lastOwners(plan);
+        Set<String> asked = Stream.concat(plan.masters().stream(), plan.extras().stream())
+                .map(NodeToPowerOff::node)
+                .collect(Collectors.toSet());
+        AbsentVolumes absent = absentOwners.find(context, sample.without(owners.keySet()), asked);
+        records.changeProgress(context.runId(), progress -> progress.withUnverified(absent.unverified()));
+        return sample.without(absent.keys())
+                .without(AbsentVolumes.ofLostNodes(sample, owners, run.absentFor(Absence.LOST)));
     }
 
     /**

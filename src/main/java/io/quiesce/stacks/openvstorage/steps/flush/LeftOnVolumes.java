@@ -20,6 +20,7 @@ import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.StackRemains;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +71,11 @@ public final class LeftOnVolumes {
                 plan.get(), context.fanOut(), (target, pools) -> volumes.end(target, pools, snapshot));
 
         List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
-        for (Volume volume : ended.unflushedVolumes(Set.copyOf(plan.get().leftOut()))) {
+        // the volumes of a node that was off all along have no snapshot of this run
+        Set<String> untouched = new HashSet<>(ended.withoutOwner());
+        untouched.removeAll(records.of(runId).progress().lastOwners(plan.get()).keySet());
+        untouched.addAll(plan.get().leftOut());
+        for (Volume volume : ended.unflushedVolumes(untouched)) {
             doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
                     + volume.state().word());
         }

@@ -1,14 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
-import io.quiesce.inventory.Cluster;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushAnswers;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -48,34 +45,17 @@ public final class SampleFlush implements Step {
     @Override
     public Outcome run(StepContext context) {
         FlushAnswers answers = requests.ask(context, Volumes::snapshotAndPoll);
-        Set<String> excused = PlannedFlush.excused(
-                answers.plan(),
-                answers.sample(),
-                answers.leftOut(),
-                lacksStorageNode(answers.plan(), context.cluster()));
+        Set<String> excused =
+                answers.excused(OpenVStorage.storageNodes(context.cluster()).size());
         List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), excused);
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
-            long planned = answers.plan().pools().stream()
-                    .flatMap(PlannedFlush::volumeKeys)
-                    .distinct()
-                    .count();
-            boolean isHopeless = rows.stream().map(DrainRow::key).allMatch(answers.leftOut()::contains)
-                    && answers.sample().unflushedVolumes(excused).stream()
-                            .allMatch(volume -> volume.state().stuck());
-            return drains.sampled(context, DRAIN, "volumes", rows, planned, isHopeless);
+            return drains.sampled(
+                    context, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isHopeless(excused));
         }
         // lets the run page keep showing the progress of the other nodes
         drains.keep(context, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), excused);
         return Outcome.disturbed(silence.get().adding(others));
-    }
-
-    private static boolean lacksStorageNode(ShutdownPlan plan, Cluster cluster) {
-        long storageNodes = cluster.nodes().stream()
-                .filter(node -> node.roles().contains(OpenVStorage.MASTER)
-                        || node.roles().contains(OpenVStorage.EXTRA))
-                .count();
-        return plan.masters().size() + plan.extras().size() < storageNodes;
     }
 }

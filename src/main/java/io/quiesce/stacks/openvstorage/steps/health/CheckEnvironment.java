@@ -69,7 +69,7 @@ public final class CheckEnvironment implements Step {
         ClusterAnswers answers =
                 new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
         found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
-        List<String> withoutLog = changes.closeLogs(context, answers.volumeSample());
+        List<String> withoutLog = changes.noteVolumes(context, answers.volumeSample());
         if (!withoutLog.isEmpty()) {
             found.add(StatusResults.ofLostLogs(cluster.name(), withoutLog));
         }

@@ -64,7 +64,7 @@ final class OpenVStorageSnapshots implements StackSnapshots {
         Map<Target, Reading<MachineListing>> listings =
                 context.fanOut().over(nodes, node -> Reading.readable(() -> libvirt.list(node)));
         changes.closeGuests(context, listings);
-        changes.closeLogs(context, answers.volumeSample());
+        changes.noteVolumes(context, answers.volumeSample());
 
         Map<String, Reading<List<String>>> guests = new TreeMap<>();
         listings.forEach((target, listing) -> guests.put(target.node(), listing.map(OpenVStorageSnapshots::running)));

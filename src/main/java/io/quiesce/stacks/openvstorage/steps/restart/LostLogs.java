@@ -49,7 +49,7 @@ final class LostLogs {
         VolumeSample now = volumes(context);
         List<String> lost = Dtl.lost(now, before.get().withLog());
         changes.logsLost(context, stop.server(), lost);
-        changes.closeLogs(context, now);
+        changes.noteVolumes(context, now);
         return lost.stream()
                 .map(key -> new Difference(
                         plan.cluster(),

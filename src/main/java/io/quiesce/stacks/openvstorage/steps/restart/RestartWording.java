@@ -94,7 +94,7 @@ final class RestartWording {
                         "start " + Naming.counted(guests.size(), "virtual machine"),
                         ShownCommands.virsh("start", guests)));
         table.nextNumber();
-        plan.unflushed()
+        plan.toVerify()
                 .forEach(data -> table.add(
                         data.node().isEmpty() ? "all" : data.node(),
                         null,

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
+import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.run.lease.Lease;
@@ -11,6 +12,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.PresenceBeforeRestart;
+import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.restart.RestartFindings;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.OutstandingOfShutdown;
@@ -22,12 +24,16 @@ import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
+import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunParticipants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -51,6 +57,8 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final HostCheck hosts;
     private final OutstandingOfShutdown outstanding;
     private final ChangesInEffect changes;
+    private final Participants participants;
+    private final EarlierRuns earlier;
 
     SurveyBeforeRestart(
             LastShutdown lastShutdown,
@@ -59,7 +67,9 @@ final class SurveyBeforeRestart implements PlanSurvey {
             NewPlans plans,
             HostCheck hosts,
             OutstandingOfShutdown outstanding,
-            ChangesInEffect changes) {
+            ChangesInEffect changes,
+            Participants participants,
+            EarlierRuns earlier) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
@@ -67,6 +77,8 @@ final class SurveyBeforeRestart implements PlanSurvey {
         this.hosts = hosts;
         this.outstanding = outstanding;
         this.changes = changes;
+        this.participants = participants;
+        this.earlier = earlier;
     }
 
     @Override
@@ -94,7 +106,14 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
-        RestartPlan recorded = RestartPlan.of(cluster, before);
+        RunParticipants run = participants.in(context.runId());
+        Set<String> staysOff = run.leftAloneByRestart(downAtShutdown(cluster, before, states), undoneBy.isEmpty());
+        RestartPlan recorded = RestartPlan.of(
+                cluster,
+                before,
+                staysOff,
+                before.map(shutdown -> earlier.findReturningVolumes(cluster, shutdown, staysOff))
+                        .orElse(Set.of()));
         List<MachineToStart> stopped = changes.stoppedGuests(cluster.name()).stream()
                 .filter(guest -> cluster.node(guest.node()).isPresent()
                         && !recorded.leftAlone().contains(guest.node()))
@@ -102,6 +121,11 @@ final class SurveyBeforeRestart implements PlanSurvey {
         RestartPlan plan =
                 recorded.withGuests(stopped).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
+        run.leftOut().stream()
+                .filter(name -> answering.contains(name) || cluster.node(name).isEmpty())
+                .forEach(name -> findings.add(Finding.blocks(name, RestartCode.CANNOT_BE_LEFT_OUT)));
+        findings.addAll(earlier.describeUnfinishedShutdown(lease));
+        findings.addAll(earlier.findSecondCopies(context, plan, answering));
         findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
         SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));
         ShownPlan shown = plans.keep(
@@ -109,5 +133,18 @@ final class SurveyBeforeRestart implements PlanSurvey {
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));
+    }
+
+    /** Omits backend nodes: they are started in any case, because everything else depends on them. */
+    private static Map<String, NodePresence> downAtShutdown(
+            Cluster cluster, Optional<PastShutdown> before, Map<String, PresenceBeforeRestart> states) {
+        List<String> down = OpenVStorage.storageNodes(cluster).stream()
+                .filter(node ->
+                        before.filter(shutdown -> shutdown.foundDown(node)).isPresent())
+                .toList();
+        return states.entrySet().stream()
+                .filter(node -> down.contains(node.getKey()))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, node -> node.getValue().presence()));
     }
 }

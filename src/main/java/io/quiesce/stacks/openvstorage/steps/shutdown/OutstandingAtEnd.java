@@ -96,8 +96,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
             volumes().forEach(keys::add);
         }
         plan.leftOut().stream().filter(name -> name.contains("/")).forEach(keys::add);
-        Map<String, String> owners = new HashMap<>();
-        plan.pools().forEach(pool -> PlannedFlush.volumeKeys(pool).forEach(key -> owners.put(key, pool.node())));
+        Map<String, String> owners = plan.owners();
         Map<String, Long> bytes = new HashMap<>();
         for (DrainRow row : rest) {
             bytes.put(row.what(), Objects.requireNonNullElse(row.bytes(), 0L));

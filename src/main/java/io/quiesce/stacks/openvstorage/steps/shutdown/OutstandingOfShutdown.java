@@ -10,16 +10,15 @@ import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lease.NodeReboots;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushValidity;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
@@ -85,31 +84,34 @@ public final class OutstandingOfShutdown {
 
     /** Returns the nodes with guests or volumes, until a flush has brought all writes into the backend. */
     public Set<String> notYetFlushed(String runId) {
-        boolean isFlushed =
-                lastSample(runId).filter(sample -> sample.left() == 0).isPresent()
-                        && records.of(runId).secondFlush() != SecondFlushState.DUE;
-        if (isFlushed
-                || stored.of(runId)
-                        .map(StoredPlan::survey)
-                        .filter(Step.beanOf(SurveyEnvironment.class)::equals)
-                        .isEmpty()) {
-            return Set.of();
-        }
-        ShutdownPlan plan =
-                plans.latest(runId, SurveyedShutdown.class).orElseThrow().plan();
-        return Stream.concat(
-                        Stream.concat(plan.machines().stream(), records.of(runId).machines().stream())
-                                .map(MachineToStop::node),
-                        plan.pools().stream()
-                                .filter(pool -> !pool.volumes().isEmpty())
-                                .map(PoolToFlush::node))
-                .collect(Collectors.toSet());
+        return stored.of(runId)
+                .filter(plan -> Step.beanOf(SurveyEnvironment.class).equals(plan.survey()))
+                .map(plan -> FlushValidity.nodesWithDataAtStake(
+                        plan.document().stackPlan(SurveyedShutdown.class).plan(),
+                        records.of(runId),
+                        transcript.samples(runId, SampleFlush.DRAIN)))
+                .orElse(Set.of());
     }
 
     private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
         Optional<Sample> last = lastSample(runId);
-        return atEnd(runId, plan)
+        List<Debt> debts = atEnd(runId, plan)
                 .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
+        Optional<Debt> unverified = Debt.of(
+                DebtKind.UNVERIFIED,
+                unverified(runId, plan).stream()
+                        .flatMap(data -> data.disks().stream())
+                        .toList());
+        return Stream.concat(debts.stream(), unverified.stream()).toList();
+    }
+
+    /** Returns what go-on has passed over. Its nodes are off even if this run has powered off none. */
+    private List<UnflushedWrites> unverified(String runId, ShutdownPlan plan) {
+        return UnflushedWrites.byNode(
+                records.of(runId)
+                        .progress()
+                        .allUnverified(plan, participants.in(runId).absentFor(Absence.LOST)),
+                plan.disks());
     }
 
     /** A node that was told to reboot counts until it is back, and can upload its data again. */
@@ -134,29 +136,36 @@ public final class OutstandingOfShutdown {
         return new OutstandingAtEnd(plan, records.of(runId), run.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
     }
 
-    /** Returns what the run left unflushed when it powered nodes off. */
+    /** Returns what the run left unflushed or unverified on nodes that are off. */
     private List<UnflushedWrites> unflushed(String runId) {
         Optional<Sample> last = lastSample(runId);
-        return plan(runId)
-                .filter(plan -> isAnyNodeOff(runId))
-                .map(plan -> atEnd(runId, plan)
-                        .unflushedByNode(last, last.map(drains::read).orElse(List.of())))
-                .orElse(List.of());
+        Map<String, UnflushedWrites> byNode = new TreeMap<>();
+        plan(runId).ifPresent(plan -> {
+            unverified(runId, plan).forEach(data -> byNode.put(data.node(), data));
+            if (isAnyNodeOff(runId)) {
+                atEnd(runId, plan)
+                        .unflushedByNode(last, last.map(drains::read).orElse(List.of()))
+                        .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::and));
+            }
+        });
+        return List.copyOf(byNode.values());
     }
 
     /** Warns of the data that the run left unflushed. A complete flush of a node ends the earlier warnings about it. */
     public void keepCautions(String runId) {
-        Optional<ShutdownPlan> plan = plan(runId).filter(any -> isAnyNodeOff(runId));
+        Optional<ShutdownPlan> plan = plan(runId);
         if (plan.isEmpty()) {
             return;
         }
         String cluster = plan.get().cluster();
         List<UnflushedWrites> unflushed = unflushed(runId);
-        lastSample(runId).filter(any -> unflushed.isEmpty()).ifPresent(flush -> {
-            Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
-            (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
-                    .forEach(node -> cautions.clear(cluster, node, UnflushedWrites.TOPIC, flush.at()));
-        });
+        lastSample(runId)
+                .filter(any -> unflushed.isEmpty() && isAnyNodeOff(runId))
+                .ifPresent(flush -> {
+                    Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
+                    (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
+                            .forEach(node -> cautions.clear(cluster, node, UnflushedWrites.TOPIC, flush.at()));
+                });
         unflushed.forEach(data ->
                 cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedWrites.TOPIC, data.warning())));
     }

@@ -8,10 +8,10 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import java.util.Collection;
 import java.util.List;
@@ -42,13 +42,18 @@ public final class PowerOffGate {
 
     /** Returns the first debt; empty if the nodes may be powered off. */
     Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
-        PowerOffPreconditions debts = preconditions(context.runId(), plan);
-        BeforePowerOff seen = look.before(going, debts, context);
-        List<MachineToStop> writers = debts.unexcused(seen.guests()).asPlanned();
-        if (!writers.isEmpty() && !seen.flush().isEmpty()) {
-            records.change(
-                    context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlushState.DUE));
+        String runId = context.runId();
+        PowerOffPreconditions before = preconditions(runId, plan);
+        BeforePowerOff seen = look.before(going, before, context);
+        List<MachineToStop> writers = before.unexcused(seen.guests()).asPlanned();
+        boolean hasFailedOver = seen.volumes()
+                .filter(now ->
+                        before.hasLateFailover(now, participants.in(runId).absentFor(Absence.LOST)))
+                .isPresent();
+        if ((hasFailedOver || !writers.isEmpty()) && !seen.flush().isEmpty()) {
+            records.requireSecondFlush(runId, writers);
         }
+        PowerOffPreconditions debts = hasFailedOver ? preconditions(runId, plan) : before;
         return debts.first(seen).map(failure -> new UnmetPrecondition(failure, debts.isOnItsWay(seen)));
     }
 

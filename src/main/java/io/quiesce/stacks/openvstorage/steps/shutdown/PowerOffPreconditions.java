@@ -77,6 +77,19 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         return off == 0 || 2 * off < Math.max(masters, plan.masters().size());
     }
 
+    /** Returns the volumes that later runs may count as flushed; none if the node's checks were waived. */
+    Set<String> flushedOn(String node) {
+        return leftOut.contains(node) ? Set.of() : record.progress().flushedOn(Set.of(node));
+    }
+
+    /** Whether a volume that the flush has passed over runs on another node now, and so can still be flushed. */
+    boolean hasLateFailover(VolumeSample now, Set<String> lost) {
+        Set<String> passedOver = record.progress().allUnverified(plan, lost).keySet();
+        return now.holders().entrySet().stream()
+                .anyMatch(volume -> passedOver.contains(volume.getKey())
+                        && !leftOut.contains(volume.getValue().node()));
+    }
+
     private long mastersOff() {
         return plan.masters().stream()
                 .filter(master -> record.isStopped(master.node()))

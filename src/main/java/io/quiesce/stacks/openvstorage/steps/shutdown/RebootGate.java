@@ -5,7 +5,6 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Failure;
@@ -13,13 +12,13 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.FlushValidity;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunParticipants;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -104,16 +103,13 @@ public final class RebootGate {
 
     /** The deployment rules order the steps before a power-off, but know nothing of a stack at the shared reboot. */
     private Optional<Failure> earlyFlush(String runId) {
-        Optional<Instant> guestsStopped = lastSample(runId, GuestsOfPlan.DRAIN);
-        return lastSample(runId, SampleFlush.DRAIN)
-                .filter(flushed -> guestsStopped.filter(flushed::isBefore).isPresent())
-                .map(flushed -> Failure.of(
-                        FLUSH_UNFINISHED,
-                        STEP,
-                        "The volumes were flushed before the guests had stopped. Draw the flush after their stop."));
-    }
-
-    private Optional<Instant> lastSample(String runId, String drain) {
-        return transcript.samples(runId, drain).stream().map(Sample::at).reduce((earlier, later) -> later);
+        if (!FlushValidity.precedesGuestStop(
+                transcript.samples(runId, SampleFlush.DRAIN), transcript.samples(runId, GuestsOfPlan.DRAIN))) {
+            return Optional.empty();
+        }
+        return Optional.of(Failure.of(
+                FLUSH_UNFINISHED,
+                STEP,
+                "The volumes were flushed before the guests had stopped. Draw the flush after their stop."));
     }
 }

@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /**
@@ -97,26 +96,26 @@ public final class SecondDrain {
         if (firstFlush.isEmpty()) {
             return Optional.empty();
         }
-        boolean isAllOn = transcript.powerOffRequests(runId).isEmpty();
-        Set<String> recovered = isAllOn ? recovered(context, plan) : Set.of();
-        // no probe runs while a question is open, so a guest may have started, written and stopped meanwhile
-        if (context.round() == 0 && isAllOn && (isRetry(runId) || !recovered.isEmpty())) {
+        Set<String> askedOff = transcript.powerOffRequests(runId).keySet();
+        SecondDrainRules rules = new SecondDrainRules(
+                context.round() == 0,
+                isPatched,
+                askedOff,
+                decisions.latestAbout(runId, STEPS).map(Decision::choice).orElse(""),
+                askedOff.isEmpty() ? recovered(context, plan) : Set.of());
+        if (rules.mayHaveMissedWrites()) {
             // a skipped node may still have its first snapshot
-            records.change(runId, record -> record.withSecondFlush(SecondFlushState.DUE)
-                    .withFlushed(record.flushed() || !recovered.isEmpty()));
+            records.change(
+                    runId,
+                    record -> record.withFlushed(
+                            record.flushed() || !rules.recovered().isEmpty()));
+            records.requireSecondFlush(runId, List.of());
         }
-        SecondFlushState state = records.of(runId).secondFlush();
-        if (state == SecondFlushState.DONE_AFTER_PATCH || (state == SecondFlushState.NOT_DUE && !isPatched)) {
+        if (!rules.mustFlush(records.of(runId).secondFlush())) {
             return Optional.empty();
         }
-        PowerOffPreconditions debts = gate.preconditions(runId, plan);
-        Set<String> excused = new TreeSet<>(debts.leftOut());
-        excused.removeAll(recovered);
-        excused.addAll(transcript.powerOffRequests(runId).keySet());
-        excused.addAll(consents.of(runId, firstFlush).covered());
-        boolean isAfterQuestion =
-                !recovered.isEmpty() || decisions.latestAbout(runId, STEPS).isPresent();
-        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).play(isPatched, isAfterQuestion);
+        Set<String> excused = rules.excused(gate.preconditions(runId, plan).leftOut(), consents.of(runId, firstFlush));
+        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).play(rules);
         if (outcome.filter(Outcome.Again.class::isInstance).isEmpty()) {
             waits.show(context, WAIT, List.of());
         }
@@ -136,13 +135,6 @@ public final class SecondDrain {
         return nodes;
     }
 
-    private boolean isRetry(String runId) {
-        return decisions
-                .latestAbout(runId, STEPS)
-                .filter(decision -> decision.is(Decision.RETRY))
-                .isPresent();
-    }
-
     private final class Round {
 
         private final StepContext context;
@@ -159,26 +151,20 @@ public final class SecondDrain {
             this.excused = excused;
         }
 
-        Optional<Outcome> play(boolean isPatched, boolean isAfterQuestion) {
+        Optional<Outcome> play(SecondDrainRules rules) {
             RunningGuests running = RunningGuests.read(plan, excused::contains, context);
-            boolean hasWriters =
-                    !running.running().isEmpty() || !running.notRead().isEmpty();
-            // a snapshot lacks what is written after it, so one from an earlier try does not count
-            if (hasWriters || (context.round() == 0 && isAfterQuestion)) {
+            if (rules.needsNewSnapshots(running)) {
                 Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
                 if (left.isPresent()) {
                     return left.map(failure -> Outcome.disturbed(aboutGoing(failure)));
                 }
             }
-            if (hasWriters) {
-                records.change(context.runId(), record -> record.withMachines(running.asPlanned())
-                        .withSecondFlush(SecondFlushState.DUE));
-                return running.notRead().isEmpty() && (isPatched || isRetry(context.runId()))
-                        ? Optional.of(stop(running))
-                        : Optional.empty();
+            if (SecondDrainRules.mayWrite(running)) {
+                records.requireSecondFlush(context.runId(), running.asPlanned());
+                return rules.mayStop(running) ? Optional.of(stop(running)) : Optional.empty();
             }
             guests.noteStopped(context, plan, running);
-            return otherWriters().or(() -> flush(isPatched));
+            return otherWriters().or(() -> flush(rules.afterFlush()));
         }
 
         private Outcome stop(RunningGuests running) {
@@ -209,10 +195,10 @@ public final class SecondDrain {
                     : Optional.empty();
         }
 
-        private Optional<Outcome> flush(boolean isPatched) {
+        private Optional<Outcome> flush(SecondFlushState next) {
             Optional<Failure> unfinished = flush.advance(context, step, plan, excused);
             if (unfinished.isEmpty()) {
-                SecondFlushState next = isPatched ? SecondFlushState.DONE_AFTER_PATCH : SecondFlushState.NOT_DUE;
+
                 records.change(context.runId(), record -> record.withSecondFlush(next));
                 context.note("The volumes were flushed again.");
             }

@@ -14,6 +14,8 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
+import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
+import io.quiesce.stacks.openvstorage.steps.flush.AbsentVolumes;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.machines.BatteryPlans;
@@ -21,6 +23,7 @@ import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.Participants;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +51,8 @@ final class SurveyEnvironment implements PlanSurvey {
     private final ChangesInEffect changes;
     private final BatteryPlans battery;
     private final Participants participants;
+    private final OwnGuest ownGuest;
+    private final AbsentOwners absentOwners;
 
     SurveyEnvironment(
             EnvironmentProbe look,
@@ -55,13 +60,17 @@ final class SurveyEnvironment implements PlanSurvey {
             HostCheck hosts,
             ChangesInEffect changes,
             BatteryPlans battery,
-            Participants participants) {
+            Participants participants,
+            OwnGuest ownGuest,
+            AbsentOwners absentOwners) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
         this.battery = battery;
         this.participants = participants;
+        this.ownGuest = ownGuest;
+        this.absentOwners = absentOwners;
     }
 
     @Override
@@ -86,15 +95,19 @@ final class SurveyEnvironment implements PlanSurvey {
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
         Set<String> leftOut = participants.in(context.runId()).leftOut();
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
-        ShutdownPlan plan = whole.without(leftOut);
-        List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
+        AbsentVolumes absent = absentOwners.find(context, survey.volumeSample(), Set.copyOf(answering));
+        ShutdownPlan plan =
+                whole.without(leftOut).withFlushedBefore(absent.flushed().keySet());
+        List<Finding> ofStack = new ArrayList<>(absent.findings(plan));
+        ofStack.addAll(LeftOutOfPlan.findings(whole, SurveyFindings.of(survey, absent.keys()), vpools, leftOut));
         List<String> goingOff = Stream.of(plan.extras(), plan.masters(), plan.backends())
                 .flatMap(List::stream)
                 .map(NodeToPowerOff::node)
                 .toList();
-        List<Finding> findings = hosts.addTo(ofStack, context, answering, goingOff);
+        List<Finding> findings =
+                hosts.addTo(ownGuest.addTo(ofStack, context.runId(), survey, plan), context, answering, goingOff);
         SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
         ShownPlan shown = plans.keep(context.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();

@@ -50,12 +50,14 @@ final class SurveyServer implements PlanSurvey {
     private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
+    private final OwnGuest ownGuest;
 
-    SurveyServer(EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes) {
+    SurveyServer(EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes, OwnGuest ownGuest) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
+        this.ownGuest = ownGuest;
     }
 
     @Override
@@ -77,11 +79,13 @@ final class SurveyServer implements PlanSurvey {
         changes.closeUndone(context, survey);
         QuorumVerdict quorum = MasterCount.without(server, survey);
         boolean stopsMachines = lease.setting("vms").equals("stop");
-        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);
+        ShutdownPlan stop = ShutdownPlan.ofServer(survey, server);
+        List<Finding> ofServer =
+                ownGuest.addTo(ServerFindings.of(survey, server, stopsMachines, quorum), context.runId(), survey, stop);
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
         List<Finding> findings = hosts.addTo(ofServer, context, answering, List.of(server.node()));
-        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
+        SurveyedShutdown plan = SurveyedShutdown.of(stop, findings, survey);
         ShownPlan shown = plans.keep(context.runId(), plan, this, ShutdownWording.view(lease, plan));
         String obstacles = obstacles(findings, server);
         String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, server.node(), obstacles);

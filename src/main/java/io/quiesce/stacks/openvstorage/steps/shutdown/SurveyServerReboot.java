@@ -40,14 +40,21 @@ final class SurveyServerReboot implements PlanSurvey {
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final SeriesReadings shared;
+    private final OwnGuest ownGuest;
 
     SurveyServerReboot(
-            EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes, SeriesReadings shared) {
+            EnvironmentProbe probe,
+            NewPlans plans,
+            HostCheck hosts,
+            ChangesInEffect changes,
+            SeriesReadings shared,
+            OwnGuest ownGuest) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
         this.shared = shared;
+        this.ownGuest = ownGuest;
     }
 
     @Override
@@ -72,11 +79,11 @@ final class SurveyServerReboot implements PlanSurvey {
         RebootPlan reboot = new RebootPlan(rules.stillOff(stopped));
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings =
-                hosts.addTo(rules.all(reboot, MasterCount.without(node, survey)), context, answering, List.of());
-
-        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, node), findings, survey)
-                .withReboot(reboot);
+        ShutdownPlan stop = ShutdownPlan.ofServer(survey, node);
+        List<Finding> ofStack =
+                ownGuest.addTo(rules.all(reboot, MasterCount.without(node, survey)), context.runId(), survey, stop);
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of());
+        SurveyedShutdown plan = SurveyedShutdown.of(stop, findings, survey).withReboot(reboot);
         ShownPlan shown =
                 plans.keep(context.runId(), plan, this, ShutdownWording.ofReboot(context.lease(), plan, reboot));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));

@@ -96,7 +96,7 @@ final class WaitUntilAsBefore implements Step {
         }
         unreadable.forEach((node, why) -> context.note(node.node() + ": " + why));
         changes.logsLost(context, before.plan().server(), lost);
-        changes.closeLogs(context, now);
+        changes.noteVolumes(context, now);
         if (!behind.isEmpty()) {
             context.note(
                     "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));

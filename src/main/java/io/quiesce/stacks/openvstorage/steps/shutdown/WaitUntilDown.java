@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -28,11 +29,13 @@ final class WaitUntilDown implements Step {
     private final ShutdownRecords records;
     private final PowerWait power;
     private final Participants participants;
+    private final FlushedVolumes flushed;
 
-    WaitUntilDown(ShutdownRecords records, PowerWait power, Participants participants) {
+    WaitUntilDown(ShutdownRecords records, PowerWait power, Participants participants, FlushedVolumes flushed) {
         this.records = records;
         this.power = power;
         this.participants = participants;
+        this.flushed = flushed;
     }
 
     @Override
@@ -43,8 +46,13 @@ final class WaitUntilDown implements Step {
                         .stream()
                         .map(node -> new Target(plan.cluster(), node.node()))
                         .toList();
-        Consumer<Target> wentOff =
-                target -> records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
+        Consumer<Target> wentOff = target -> {
+            flushed.remember(
+                    target,
+                    PowerOffPreconditions.of(plan, records.of(context.runId()), participants.in(context.runId()))
+                            .flushedOn(target.node()));
+            records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
+        };
         return power.untilOff(context, name(), waitedFor, wentOff).orElseGet(Outcome::done);
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
+import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
@@ -40,9 +41,11 @@ public final class ChangesInEffect {
     private static final Remedy RESTART = new Remedy(SurveyedRestart.RESTART, null);
 
     private final OpenChanges changes;
+    private final FlushedVolumes flushed;
 
-    public ChangesInEffect(OpenChanges changes) {
+    public ChangesInEffect(OpenChanges changes, FlushedVolumes flushed) {
         this.changes = changes;
+        this.flushed = flushed;
     }
 
     /** Call it before the request is sent. */
@@ -100,8 +103,13 @@ public final class ChangesInEffect {
                 context, OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
     }
 
-    /** Closes the entries of the volumes that have a log again, and returns the keys of those that still have none. */
-    public List<String> closeLogs(StepContext context, VolumeSample now) {
+    /**
+     * Notes which volumes run again, and closes the entries of those that have a log again.
+     *
+     * @return the keys of the volumes that still have no log
+     */
+    public List<String> noteVolumes(StepContext context, VolumeSample now) {
+        flushed.forget(context.lease().cluster(), now.holders().keySet());
         Set<String> restored = Set.copyOf(Dtl.withLog(now));
         close(
                 context,
@@ -118,7 +126,7 @@ public final class ChangesInEffect {
     /** Closes all that the pre-flight checks have seen undone. */
     public void closeUndone(StepContext context, Survey survey) {
         closeGuests(context, survey.machines());
-        closeLogs(context, survey.volumeSample());
+        noteVolumes(context, survey.volumeSample());
     }
 
     private void close(StepContext context, Predicate<OpenChanges.Entry> isUndone) {

@@ -49,7 +49,7 @@ public final class LastShutdown {
                 record.machines().stream()
                         .map(machine -> new MachineToStart(machine.node(), machine.name()))
                         .toList(),
-                record.known());
+                record.knownWithSilentNodes());
     }
 
     /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */

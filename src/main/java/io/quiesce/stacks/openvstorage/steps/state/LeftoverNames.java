@@ -12,6 +12,11 @@ public final class LeftoverNames {
         return Volumes.PREFIX + runMark(runId);
     }
 
+    /** Differs from {@link #snapshot}, so that it never passes for the proof of the flush. It is deleted with that one. */
+    public static String earlySnapshot(String runId, int number) {
+        return snapshot(runId) + ".early-" + number;
+    }
+
     /** Returns the part of a name that is unique to the run. */
     public static String runMark(String runId) {
         String prefix = Origin.runPrefix(runId);

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Instant;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The state that a shutdown found, and its progress. The restart is planned from this record.
@@ -32,10 +35,19 @@ public record ShutdownRecord(
         boolean flushed,
         List<String> leftOut,
         List<Stopped> stopped,
-        SecondFlushState secondFlush) {
+        SecondFlushState secondFlush,
+        FlushProgress progress) {
 
     public static final ShutdownRecord EMPTY = new ShutdownRecord(
-            List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), SecondFlushState.NOT_DUE);
+            List.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            false,
+            List.of(),
+            List.of(),
+            SecondFlushState.NOT_DUE,
+            FlushProgress.NONE);
 
     /** A node that went down, and when that was seen. */
     public record Stopped(String node, Instant at) {}
@@ -48,8 +60,9 @@ public record ShutdownRecord(
 
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
-        // records stored by an earlier release lack this field
+        // records stored by an earlier release lack these fields
         secondFlush = secondFlush == null ? SecondFlushState.NOT_DUE : secondFlush;
+        progress = progress == null ? FlushProgress.NONE : progress;
     }
 
     /** Adds running machines. A machine that is already recorded keeps its first entry. */
@@ -58,7 +71,7 @@ public record ShutdownRecord(
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         machines.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         return new ShutdownRecord(
-                List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped, secondFlush);
+                List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped, secondFlush, progress);
     }
 
     /**
@@ -66,7 +79,7 @@ public record ShutdownRecord(
      * node has a recorded role and this run found no machine of that name running.
      */
     ShutdownRecord withStoppedBefore(ShutdownRecord earlier) {
-        ShutdownRecord all = withNodesOf(earlier);
+        ShutdownRecord all = withNodesOf(earlier, node -> true);
         return all.withMachines(all.notRunningElsewhere(earlier.machines).stream()
                 .filter(machine -> all.roles.containsKey(machine.node()))
                 .toList());
@@ -83,8 +96,9 @@ public record ShutdownRecord(
     }
 
     /** Adds the nodes that the earlier run took down and this run did not see up, with the facts recorded then. */
-    private ShutdownRecord withNodesOf(ShutdownRecord earlier) {
+    ShutdownRecord withNodesOf(ShutdownRecord earlier, Predicate<String> isWanted) {
         List<Stopped> down = earlier.stopped.stream()
+                .filter(stop -> isWanted.test(stop.node()))
                 .filter(stop -> earlier.roles.containsKey(stop.node()) && !roles.containsKey(stop.node()))
                 .toList();
         if (down.isEmpty()) {
@@ -102,34 +116,46 @@ public record ShutdownRecord(
         }
         List<Stopped> order = new ArrayList<>(down);
         order.addAll(stopped);
-        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, leftOut, order, secondFlush);
+        return new ShutdownRecord(
+                machines, allRoles, allServices, allKnown, flushed, leftOut, order, secondFlush, progress);
     }
 
     /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
         later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
-        return new ShutdownRecord(later.machines, roles, services, known, flushed, leftOut, order, secondFlush)
+        return new ShutdownRecord(
+                        later.machines, roles, services, known, flushed, leftOut, order, secondFlush, progress)
                 .withMachines(later.notRunningElsewhere(machines));
     }
 
     public ShutdownRecord withCluster(
             Map<String, String> newRoles, Map<String, List<String>> newServices, List<String> newKnown) {
-        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, leftOut, stopped, secondFlush);
+        return new ShutdownRecord(
+                machines, newRoles, newServices, newKnown, flushed, leftOut, stopped, secondFlush, progress);
     }
 
     public ShutdownRecord withFlushed(boolean now) {
-        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped, secondFlush);
+        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped, secondFlush, progress);
     }
 
     public ShutdownRecord withSecondFlush(SecondFlushState now) {
-        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, now);
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, now, progress);
+    }
+
+    public ShutdownRecord withProgress(FlushProgress now) {
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, secondFlush, now);
+    }
+
+    public ShutdownRecord withMachinesUnlessMoved(List<MachineToStop> earlier) {
+        return withMachines(notRunningElsewhere(earlier));
     }
 
     public ShutdownRecord withLeftOut(List<String> objects) {
         Set<String> all = new LinkedHashSet<>(leftOut);
         all.addAll(objects);
-        return new ShutdownRecord(machines, roles, services, known, flushed, List.copyOf(all), stopped, secondFlush);
+        return new ShutdownRecord(
+                machines, roles, services, known, flushed, List.copyOf(all), stopped, secondFlush, progress);
     }
 
     public ShutdownRecord withStopped(String node, Instant at) {
@@ -138,7 +164,7 @@ public record ShutdownRecord(
         }
         List<Stopped> all = new ArrayList<>(stopped);
         all.add(new Stopped(node, at));
-        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all, secondFlush);
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all, secondFlush, progress);
     }
 
     /** Whether every node that was up is stopped or left out, apart from backend nodes. */
@@ -148,6 +174,15 @@ public record ShutdownRecord(
                 && roles.entrySet().stream()
                         .filter(node -> !node.getValue().equals(OpenVStorage.BACKEND.word()))
                         .allMatch(node -> isStopped(node.getKey()) || leftOut.contains(node.getKey()));
+    }
+
+    /** Like {@link #known}. A node that was left out and did not answer counts as missing, like one that was off. */
+    List<String> knownWithSilentNodes() {
+        Stream<String> silent =
+                leftOut.stream().filter(name -> !roles.isEmpty() && !roles.containsKey(name) && !name.contains("/"));
+        return Stream.concat(known.stream(), silent.flatMap(node -> Problem.keysOfMissing(node).stream()))
+                .distinct()
+                .toList();
     }
 
     /** Whether a single server was stopped. Such a run records no roles, because the environment keeps running. */

@@ -2,8 +2,10 @@ package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.RunPart;
@@ -32,6 +34,7 @@ public final class ShutdownRecords {
 
     private final RecordPerRun<ShutdownRecord> records;
     private final Participants participants;
+    private final SeenNodes seen;
 
     /** The record of a run, and when it was begun. */
     record DatedShutdownRecord(String run, Instant at, ShutdownRecord record) {
@@ -45,11 +48,12 @@ public final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos memos, Leases leases, Participants participants) {
+    ShutdownRecords(RunMemos memos, Leases leases, Participants participants, SeenNodes seen) {
         this.memos = memos;
 
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
         this.participants = participants;
+        this.seen = seen;
     }
 
     public ShutdownRecord of(String runId) {
@@ -70,6 +74,23 @@ public final class ShutdownRecords {
         records.change(runId, change);
     }
 
+    /** Updates what the run knows of its volumes. A poll that brings nothing new writes nothing. */
+    public void changeProgress(String runId, UnaryOperator<FlushProgress> change) {
+        FlushProgress before = records.of(runId).progress();
+        if (!change.apply(before).equals(before)) {
+            records.change(runId, record -> record.withProgress(change.apply(record.progress())));
+        }
+    }
+
+    /** Notes that something may have written since the last flush. */
+    public void requireSecondFlush(String runId, List<MachineToStop> writers) {
+        Set<String> down = participants.in(runId).absentFor(Absence.LOST);
+        down.addAll(records.of(runId).stoppedNodes());
+        records.change(runId, record -> record.withMachines(writers)
+                .withSecondFlush(SecondFlushState.DUE)
+                .withProgress(record.progress().afterWrites(down)));
+    }
+
     /** Drops the record of a run whose guests run again, so that no restart undoes it and it hides no older one. */
     public void guestsAreBack(String runId) {
         ShutdownRecord record = records.of(runId);
@@ -85,7 +106,35 @@ public final class ShutdownRecords {
      */
     Optional<DatedShutdownRecord> toUndo(String cluster, Instant broughtBack) {
         List<DatedShutdownRecord> latestFirst = latest(cluster);
-        return stoppedSince(latestFirst, broughtBack).or(() -> lastShutdown(latestFirst, broughtBack));
+        return stoppedSince(latestFirst, broughtBack)
+                .or(() -> lastShutdown(latestFirst, broughtBack))
+                .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, seen.shutDown(cluster)));
+    }
+
+    /** If the power fails again during a restart, the second shutdown finds nodes off that belong to the first. */
+    private static DatedShutdownRecord withUnfinishedRestart(
+            DatedShutdownRecord last,
+            List<DatedShutdownRecord> latestFirst,
+            Instant broughtBack,
+            Set<String> stillOff) {
+        ShutdownRecord all = last.record();
+        Set<String> unexplained = new HashSet<>(stillOff);
+        for (DatedShutdownRecord dated : latestFirst) {
+            if (!all.roles().isEmpty() && dated.at().isAfter(broughtBack)) {
+                all = all.withNodesOf(dated.record(), unexplained::contains);
+                dated.record().stoppedNodes().forEach(unexplained::remove);
+            }
+        }
+        return new DatedShutdownRecord(last.run(), last.at(), all);
+    }
+
+    /** Returns the guests that libvirt starts when their node boots, as recent runs last found them. */
+    public List<MachineToStop> autostartGuests(String cluster) {
+        Set<List<String>> known = new HashSet<>();
+        return latest(cluster).stream()
+                .flatMap(dated -> dated.record().machines().stream())
+                .filter(guest -> known.add(List.of(guest.node(), guest.name())) && guest.autostart())
+                .toList();
     }
 
     /** Returns the names of the virtual machines that recent runs found running. */

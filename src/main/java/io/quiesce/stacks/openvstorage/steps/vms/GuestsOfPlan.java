@@ -11,6 +11,7 @@ import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Participants;
@@ -32,18 +33,20 @@ public final class GuestsOfPlan {
     private final MayStop mayStop;
     private final ChangesInEffect changes;
     private final Participants participants;
+    private final EngineHost engineHost;
 
-    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, Participants participants) {
+    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, Participants participants, EngineHost engineHost) {
         this.mayStop = mayStop;
         this.changes = changes;
         this.participants = participants;
+        this.engineHost = engineHost;
     }
 
     interface StopRequest {
         Reading<?> send(VirtualMachines libvirt, Target target, String machine);
     }
 
-    RunningGuests read(StepContext context) {
+    public RunningGuests read(StepContext context) {
         return read(context.approvedPlan(SurveyedShutdown.class).plan(), context);
     }
 
@@ -69,7 +72,12 @@ public final class GuestsOfPlan {
     }
 
     /** Sends the request to each of these running machines, unless they are on a single server that is needed. */
-    Outcome stop(StepContext context, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
+    Outcome stop(StepContext context, RunningGuests all, StopRequest request, String step, String whatSkipMeans) {
+        RunningGuests machines =
+                all.without(guest -> guest.uuid().filter(engineHost::hasUuid).isPresent());
+        if (!machines.equals(all)) {
+            context.note("Quiesce does not stop the virtual machine in which it runs.");
+        }
         if (context.approvedPlan(SurveyedShutdown.class).plan().ofOneServer()) {
             Optional<Outcome> refusal =
                     mayStop.ask(context, step, machines.running().keySet());

@@ -5,6 +5,12 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
+import java.util.List;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -19,10 +25,12 @@ final class RecordRunningVirtualMachines implements Step {
 
     private final GuestsOfPlan guests;
     private final ShutdownRecords records;
+    private final Participants participants;
 
-    RecordRunningVirtualMachines(GuestsOfPlan guests, ShutdownRecords records) {
+    RecordRunningVirtualMachines(GuestsOfPlan guests, ShutdownRecords records, Participants participants) {
         this.guests = guests;
         this.records = records;
+        this.participants = participants;
     }
 
     @Override
@@ -33,7 +41,13 @@ final class RecordRunningVirtualMachines implements Step {
                     name(),
                     "The virtual machines of these nodes are not stopped now, and the restart may not start them."));
         }
-        records.change(context.runId(), record -> record.withMachines(machines.asPlanned()));
+        // the guests of a node that has crashed since the plan must be started again too
+        Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
+        List<MachineToStop> crashed = context.approvedPlan(SurveyedShutdown.class).plan().machines().stream()
+                .filter(guest -> lost.contains(guest.node()))
+                .toList();
+        records.change(context.runId(), record -> record.withMachines(machines.asPlanned())
+                .withMachinesUnlessMoved(crashed));
         return Outcome.done();
     }
 }

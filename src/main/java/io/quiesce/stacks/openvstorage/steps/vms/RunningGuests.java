@@ -73,6 +73,13 @@ public record RunningGuests(
         return new RunningGuests(named, failed);
     }
 
+    RunningGuests without(Predicate<VirtualMachine> isSpared) {
+        Map<Target, List<VirtualMachine>> others = new TreeMap<>(running);
+        others.replaceAll(
+                (target, onNode) -> onNode.stream().filter(isSpared.negate()).toList());
+        return new RunningGuests(others, failed);
+    }
+
     /** Whether the guest is not among the running ones, although no reading of its node has failed. */
     boolean isOff(MachineToStart guest) {
         return failed.keySet().stream().noneMatch(target -> target.node().equals(guest.node()))

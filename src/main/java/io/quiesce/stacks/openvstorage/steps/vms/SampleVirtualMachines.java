@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lease.Battery;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -8,13 +10,20 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
         name = "Count running virtual machines",
         text = "Counts the virtual machines that still run on the nodes of the approved plan.",
         parts = Drains.class,
+        sets =
+                @Described.Sets(
+                        name = "slowOnBattery",
+                        text = "true if a shutdown on battery has waited half a minute for its guests"),
         plan = true,
         doneWhen = "drained",
         needs = "askVirtualMachinesToStop")
@@ -23,12 +32,19 @@ final class SampleVirtualMachines implements Step {
 
     private static final String UNIT = "virtual machines";
 
+    /** Guests that stop within this time need no extra flush. */
+    private static final Duration SLOW = Duration.ofSeconds(30);
+
     private final GuestsOfPlan guests;
     private final Drains drains;
+    private final Battery battery;
+    private final Transcript transcript;
 
-    SampleVirtualMachines(GuestsOfPlan guests, Drains drains) {
+    SampleVirtualMachines(GuestsOfPlan guests, Drains drains, Battery battery, Transcript transcript) {
         this.guests = guests;
         this.drains = drains;
+        this.battery = battery;
+        this.transcript = transcript;
     }
 
     @Override
@@ -43,6 +59,15 @@ final class SampleVirtualMachines implements Step {
             return Outcome.disturbed(machines.failure(
                     name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
         }
-        return drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows);
+        Outcome.Done sampled = (Outcome.Done) drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows);
+        Map<String, Object> variables = new HashMap<>(sampled.variables());
+        variables.put("slowOnBattery", isSlowOnBattery(context));
+        return new Outcome.Done(variables, sampled.shown());
+    }
+
+    private boolean isSlowOnBattery(StepContext context) {
+        return battery.drives(context.runId())
+                && transcript.samples(context.runId(), GuestsOfPlan.DRAIN).stream()
+                        .anyMatch(sample -> !sample.at().plus(SLOW).isAfter(context.now()));
     }
 }

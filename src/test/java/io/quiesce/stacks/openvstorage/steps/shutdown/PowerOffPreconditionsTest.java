@@ -21,6 +21,7 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsent;
+import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
@@ -30,6 +31,8 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.Sighting;
 import java.time.Instant;
 import java.util.Arrays;
@@ -41,6 +44,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PowerOffPreconditionsTest {
 
@@ -381,5 +386,27 @@ class PowerOffPreconditionsTest {
     private static BeforePowerOff earlier(CommandResult probe) {
         Map<Target, Sighting> earlier = Map.of(M1, new Sighting(probe, Optional.empty()));
         return new BeforePowerOff(samples(0), FlushConsent.NONE, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier);
+    }
+
+    @Test
+    void aSkipExcusesOnlyNodesAndTheirVolumesDoNotCountAsFlushedLater() {
+        RunParticipants run = new RunParticipants(
+                reason -> reason == Absence.SKIPPED_AT_FLUSH ? List.of("e1", "vp2", "vp2/c") : List.of());
+        FlushProgress all = new FlushProgress(PLAN.owners(), PLAN.owners().keySet(), Map.of(), null);
+
+        PowerOffPreconditions rules = PowerOffPreconditions.of(PLAN, ShutdownRecord.EMPTY.withProgress(all), run);
+
+        assertThat(rules.leftOut()).containsExactly("e1");
+        assertThat(rules.flushedOn("e1")).isEmpty();
+        assertThat(rules.flushedOn("m1")).containsExactly("vp2/c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vp1/a, m1, true", "vp1/a, e1, false", "vp2/c, m1, false"})
+    void noticesAVolumeOfACrashedNodeThatFailsOverAfterTheFlush(String volume, String holder, boolean isLate) {
+        VolumeSample now =
+                new VolumeSample(List.of(), Map.of(volume, new Target("ovs", holder)), Map.of(), Set.of(), Map.of());
+
+        assertThat(debts("e1").hasLateFailover(now, Set.of("e1"))).isEqualTo(isLate);
     }
 }

@@ -28,6 +28,7 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.ParticipantsFixture;
@@ -133,7 +134,10 @@ class DestroyVirtualMachinesTest {
 
     private Outcome destroy() {
         GuestsOfPlan guests = new GuestsOfPlan(
-                new SpareNodes(), new ChangesInEffect(openChanges), ParticipantsFixture.of(locks.leases(), decisions));
+                new SpareNodes(),
+                new ChangesInEffect(openChanges, null),
+                ParticipantsFixture.of(locks.leases(), decisions),
+                new EngineHost());
         StepServices services = new StepServices(locks.leases(), null, check, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
                 .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));

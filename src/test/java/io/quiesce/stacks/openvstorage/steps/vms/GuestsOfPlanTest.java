@@ -16,6 +16,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.support.ParticipantsFixture;
 import java.time.Clock;
 import java.time.Instant;
@@ -47,7 +48,7 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(new SpareNodes(), null, ParticipantsFixture.of(database.leases(), decisions))
+        new GuestsOfPlan(new SpareNodes(), null, ParticipantsFixture.of(database.leases(), decisions), new EngineHost())
                 .read(
                         plan,
                         new StepContext(

@@ -1,0 +1,62 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.FlushedVolumes;
+import io.quiesce.record.transcript.SeenNodes;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.RunParticipants.Away;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Gathers the facts for {@link AbsentVolumes}. It asks about the absent nodes each time, since anybody may switch one on. */
+@Component
+public final class AbsentOwners {
+
+    private final PresenceProbe presence;
+    private final SeenNodes seen;
+    private final FlushedVolumes flushed;
+    private final Battery battery;
+
+    AbsentOwners(PresenceProbe presence, SeenNodes seen, FlushedVolumes flushed, Battery battery) {
+        this.presence = presence;
+        this.seen = seen;
+        this.flushed = flushed;
+        this.battery = battery;
+    }
+
+    /**
+     * @param sample without the volumes whose owner the run knows
+     * @param asked the nodes that were asked for the sample, or that serve no vPool
+     */
+    public AbsentVolumes find(StepContext context, VolumeSample sample, Set<String> asked) {
+        Cluster cluster = context.cluster();
+        flushed.forget(cluster.name(), sample.holders().keySet());
+        List<Target> absent = Target.listOf(cluster.name(), OpenVStorage.storageNodes(cluster)).stream()
+                .filter(node -> !asked.contains(node.node())
+                        || sample.notRead().containsKey(node)
+                        || sample.faults().containsKey(node))
+                .toList();
+        if (absent.isEmpty() || sample.withoutOwner().isEmpty()) {
+            return AbsentVolumes.NONE;
+        }
+        Set<String> shutDown = seen.shutDown(cluster.name());
+        Map<String, Away> away = new HashMap<>();
+        presence.ask(absent, context.runner())
+                .forEach((node, now) ->
+                        away.put(node.node(), RunParticipants.judgeAway(now, shutDown.contains(node.node()))));
+        return AbsentVolumes.judge(
+                sample.withoutOwner(),
+                flushed.findOwners(cluster.name()),
+                away,
+                battery.leavesOutAbsent(context.runId()));
+    }
+}

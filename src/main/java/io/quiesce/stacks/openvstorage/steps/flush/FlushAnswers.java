@@ -1,0 +1,87 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.FailureReason;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.support.Failures;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The combined answers of all nodes to one request, and what they mean for the first and the second flush. Pure.
+ *
+ * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that the run goes on without
+ * @param silent nodes that did not answer at all
+ */
+record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, Set<String> silent) {
+
+    /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
+    Optional<Failure> silence(String step) {
+        return PlannedFlush.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
+    }
+
+    /** Returns the volumes for which the request has not had its effect. */
+    List<Volume> unfinished() {
+        return sample.unflushedVolumes(leftOut);
+    }
+
+    /** Returns what the first flush does not wait for, in a cluster with this many storage nodes. */
+    Set<String> excused(int storageNodes) {
+        return PlannedFlush.excused(
+                plan, sample, leftOut, plan.masters().size() + plan.extras().size() < storageNodes);
+    }
+
+    /** Whether the first flush waits only for stuck volumes that a person has skipped, so that it can ask at once. */
+    boolean isHopeless(Set<String> excused) {
+        return PlannedFlush.rows(plan, sample, excused).stream()
+                        .map(DrainRow::key)
+                        .allMatch(leftOut::contains)
+                && sample.unflushedVolumes(excused).stream()
+                        .allMatch(volume -> volume.state().stuck());
+    }
+
+    /**
+     * Decides a request of the second flush, which asks only the nodes that are not excused.
+     *
+     * @param text the sentence about the unfinished volumes, with a placeholder for them
+     * @return why the nodes must stay on; empty if the request has had its effect everywhere
+     */
+    static Optional<Failure> judgeSecondFlush(
+            String step,
+            ShutdownPlan plan,
+            Set<String> excused,
+            Map<Target, Reading<VolumeReport>> reports,
+            FailureReason reason,
+            String text) {
+        Map<Target, String> unreadable = NodeReadings.unreadable(reports);
+        if (!unreadable.isEmpty()) {
+            return Optional.of(Failures.onNodes(
+                    OpenVStorageFailureReason.OUTPUT_UNREADABLE, step, unreadable, "These nodes stay on."));
+        }
+        FlushAnswers answers = new FlushAnswers(plan, Flush.sample(reports), excused, Set.of());
+        Map<String, String> planned = plan.owners();
+        planned.values().removeAll(excused);
+        List<Volume> left = answers.unfinished().stream()
+                .filter(volume -> !excused.contains(volume.vpool()))
+                // a volume of other nodes does not go down with these. But an owner that hangs does not claim its own
+                .filter(volume -> volume.state().local()
+                        || (volume.state() != VolumeState.UNOWNED && planned.containsKey(volume.key())))
+                .toList();
+        return answers.silence(step)
+                .or(() -> left.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Failure.of(reason, step, text.formatted(FlushSentences.listing(answers, left)))));
+    }
+}

@@ -1,0 +1,99 @@
+package io.quiesce.stacks.openvstorage.steps.flush;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.EarlyFlush;
+import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
+import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.Volumes;
+import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.Participants;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** A node or volume that cannot be flushed is passed over, since the flush after the last guest will ask about it. */
+@Described(
+        name = "Flush while guests still run",
+        text =
+                "Makes a snapshot of each volume of the approved plan, so that the battery does not end with nothing flushed. "
+                        + "It does not wait, and does not replace the flush after the last guest. Delete snapshots removes these snapshots too.",
+        destructive = true,
+        plan = true)
+@Component
+final class FlushEarly implements Step {
+
+    private final FlushRequests requests;
+    private final ShutdownRecords records;
+    private final GuestsOfPlan guests;
+    private final Participants participants;
+
+    FlushEarly(FlushRequests requests, ShutdownRecords records, GuestsOfPlan guests, Participants participants) {
+        this.requests = requests;
+        this.records = records;
+        this.guests = guests;
+        this.participants = participants;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        RunningGuests now = guests.read(context);
+        if (!now.failed().isEmpty()) {
+            return Outcome.done();
+        }
+        Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
+        FlushProgress before = records.of(runId).progress();
+        EarlyFlush flush = before.early();
+        if (flush == null || flush.isOutdated(running, context.now())) {
+            flush = begin(context, flush == null ? 1 : flush.number() + 1, running);
+        }
+        requests.ask(
+                context,
+                Volumes::snapshotAndPoll,
+                LeftoverNames.earlySnapshot(runId, flush.number()),
+                flush.idle()::contains);
+        FlushProgress after = records.of(runId).progress();
+        if (after.inBackend().size() > before.inBackend().size()) {
+            context.note("Flushed while guests still run: %d of %s."
+                    .formatted(
+                            after.inBackend().size(),
+                            Naming.counted(after.owners().size(), "volume")));
+        }
+        return Outcome.done();
+    }
+
+    private EarlyFlush begin(StepContext context, int number, Set<String> running) {
+        Map<Target, List<VPoolAccess>> pools =
+                PlannedFlush.pools(context.approvedPlan(SurveyedShutdown.class).plan());
+        Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
+        pools.keySet().removeIf(node -> lost.contains(node.node()));
+        Volumes volumes = new Volumes(context.runner());
+        Map<Target, Reading<VolumeReport>> listings = pools.isEmpty()
+                ? Map.of()
+                : context.fanOut()
+                        .over(
+                                pools.keySet(),
+                                node -> Reading.readable(
+                                        () -> volumes.list(node, pools.getOrDefault(node, List.of()))));
+        EarlyFlush flush = new EarlyFlush(number, context.now(), running, EarlyFlush.findIdle(listings, running));
+        records.change(context.runId(), record -> record.withFlushed(true));
+        records.changeProgress(
+                context.runId(), progress -> progress.afterWrites(lost).withEarly(flush));
+        return flush;
+    }
+}

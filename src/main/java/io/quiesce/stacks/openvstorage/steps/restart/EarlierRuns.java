@@ -1,0 +1,117 @@
+package io.quiesce.stacks.openvstorage.steps.restart;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.FlushedVolumes;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Tells the plan of a restart what earlier runs know about volumes and guests. */
+@Component
+final class EarlierRuns {
+
+    private final ShutdownRecords records;
+    private final Plans plans;
+    private final FlushedVolumes flushed;
+    private final Battery battery;
+
+    EarlierRuns(ShutdownRecords records, Plans plans, FlushedVolumes flushed, Battery battery) {
+        this.records = records;
+        this.plans = plans;
+        this.flushed = flushed;
+        this.battery = battery;
+    }
+
+    /** Returns the volumes that had no owner at the shutdown, if a node comes back now that was missing then. */
+    Set<String> findReturningVolumes(Cluster cluster, PastShutdown before, Set<String> staysOff) {
+        Optional<SurveyedShutdown> found =
+                plans.of(before.run()).filter(any -> !before.isOfServers()).map(EarlierRuns::asShutdown);
+        if (found.isEmpty()
+                || OpenVStorage.storageNodes(cluster).stream()
+                        .allMatch(node ->
+                                staysOff.contains(node) || found.get().roles().containsKey(node))) {
+            return Set.of();
+        }
+        Map<String, String> owners = flushed.findOwners(cluster.name());
+        Set<String> broken = found.get().plan().notFlushed().stream()
+                .filter(volume -> !VolumeState.of(volume.state()).lacksOwner())
+                .map(ShutdownPlan.Unflushed::volume)
+                .collect(Collectors.toSet());
+        return before.known().stream()
+                .filter(key -> cluster.vpools().stream().anyMatch(vpool -> key.startsWith(vpool.name() + "/")))
+                .filter(key -> !broken.contains(key) && !staysOff.contains(owners.getOrDefault(key, "")))
+                .collect(Collectors.toSet());
+    }
+
+    /** Says what was flushed and what was not, if the last run was a shutdown on battery that did not finish. */
+    List<Finding> describeUnfinishedShutdown(Lease lease) {
+        Optional<StoredPlan> last =
+                plans.lastApproved(lease.cluster(), lease.runId()).filter(plan -> battery.hasDriven(plan.runId()));
+        ShutdownRecord record = last.map(plan -> records.of(plan.runId())).orElse(ShutdownRecord.EMPTY);
+        if (record.equals(ShutdownRecord.EMPTY) || record.isWhole()) {
+            return List.of();
+        }
+        ShutdownPlan plan = asShutdown(last.orElseThrow()).plan();
+        List<Finding> findings = new ArrayList<>();
+        record.progress().lastOwners(plan).keySet().stream()
+                .collect(Collectors.groupingBy(
+                        record.progress().inBackend()::contains,
+                        Collectors.mapping(key -> plan.disks().getOrDefault(key, key), Collectors.toList())))
+                .forEach((isFlushed, disks) -> findings.add(
+                        isFlushed
+                                ? Finding.informs(plan.cluster(), RestartCode.FLUSHED_ON_BATTERY, disks)
+                                : Finding.needsConsent(plan.cluster(), RestartCode.NOT_FLUSHED_ON_BATTERY, disks)));
+        return findings;
+    }
+
+    /** Warns of each guest that would start by itself on a booting node, although it runs on another. */
+    List<Finding> findSecondCopies(StepContext context, RestartPlan plan, List<String> answering) {
+        List<MachineToStop> starting = records.autostartGuests(plan.cluster()).stream()
+                .filter(guest -> !answering.contains(guest.node())
+                        && (plan.masters().contains(guest.node())
+                                || plan.extras().contains(guest.node())))
+                .toList();
+        if (starting.isEmpty() || answering.isEmpty()) {
+            return List.of();
+        }
+        VirtualMachines libvirt = new VirtualMachines(context.runner());
+        Map<Target, Reading<MachineListing>> listings = context.fanOut()
+                .over(Target.listOf(plan.cluster(), answering), node -> Reading.readable(() -> libvirt.list(node)));
+        List<Finding> findings = new ArrayList<>();
+        NodeReadings.answers(listings).forEach((node, listing) -> starting.stream()
+                .filter(guest -> listing.machines().stream()
+                        .anyMatch(other -> !other.stopped() && other.name().equals(guest.name())))
+                .forEach(guest -> findings.add(Finding.needsConsent(
+                        guest.node(), RestartCode.AUTOSTART_RUNS_ELSEWHERE, guest.name(), node.node()))));
+        return findings;
+    }
+
+    private static SurveyedShutdown asShutdown(StoredPlan plan) {
+        return plan.document().stackPlan(SurveyedShutdown.class);
+    }
+}

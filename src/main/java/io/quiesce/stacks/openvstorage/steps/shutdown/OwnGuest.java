@@ -1,0 +1,40 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.run.lease.Battery;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.machines.EngineHost;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Notices when Quiesce runs in a guest that a plan would stop. */
+@Component
+final class OwnGuest {
+
+    private final EngineHost engineHost;
+    private final Battery battery;
+
+    OwnGuest(EngineHost engineHost, Battery battery) {
+        this.engineHost = engineHost;
+        this.battery = battery;
+    }
+
+    /** Returns the findings with one more if the plan has that guest. It blocks the plan, except with go-on. */
+    List<Finding> addTo(List<Finding> findings, String runId, Survey survey, ShutdownPlan plan) {
+        Stream<Finding> own = plan.machines().stream()
+                .map(MachineToStop::node)
+                .distinct()
+                .flatMap(node -> survey.machinesToStop(new Target(plan.cluster(), node)).stream()
+                        .filter(guest ->
+                                guest.uuid().filter(engineHost::hasUuid).isPresent())
+                        .map(guest -> battery.goesOn(runId)
+                                ? Finding.needsConsent(node, ShutdownCode.VM_STAYS_ON, guest.name())
+                                : Finding.blocks(node, ShutdownCode.VM_RUNS_QUIESCE, guest.name())));
+        return Stream.concat(findings.stream(), own).sorted().toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One flush on battery while guests still run. Pure.
+ *
+ * @param number counts these flushes in a run, from 1
+ * @param guests the guests that ran before its snapshots were made
+ * @param idle the volumes that neither those guests nor a client used
+ */
+public record EarlyFlush(int number, Instant begunAt, Set<String> guests, Set<String> idle) {
+
+    /** Each flush adds a snapshot to every volume, so guests that stop one after the other share one. */
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    public EarlyFlush {
+        guests = Set.copyOf(guests);
+        idle = Set.copyOf(idle);
+    }
+
+    /** Whether new snapshots are needed, because a guest has started or stopped. */
+    public boolean isOutdated(Set<String> running, Instant now) {
+        return !guests.containsAll(running) || (!guests.equals(running) && !now.isBefore(begunAt.plus(PAUSE)));
+    }
+
+    /** Returns the volumes that nothing uses; none if a node or the disk of a running guest could not be read. */
+    public static Set<String> findIdle(Map<Target, Reading<VolumeReport>> listings, Set<String> running) {
+        VolumeSample sample = Flush.sample(listings);
+        Set<String> idle = new HashSet<>(sample.holders().keySet());
+        for (VolumeReport report : NodeReadings.answers(listings).values()) {
+            report.clients().forEach(client -> idle.remove(client.vpool() + "/" + client.volume()));
+            report.dependencies().guestDisks().stream()
+                    .filter(disk -> running.contains(disk.guest()))
+                    .forEach(disk -> disk.volume().ifPresentOrElse(idle::remove, idle::clear));
+        }
+        return sample.notRead().isEmpty() && sample.faults().isEmpty() ? idle : Set.of();
+    }
+}
