@@ -1,9 +1,11 @@
 package io.quiesce.app.start;
 
+import io.quiesce.core.database.DurablePath;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -11,11 +13,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Adds the settings that Quiesce relies on to the JDBC URL. A setting that the URL already has is left alone.
+ * Adds the settings that Quiesce relies on to the JDBC URL. A setting that the URL already has is left alone,
+ * except for {@link DurablePath#SETTINGS}.
  *
  * <p>H2 writes each commit at once, so that the commit survives a killed process. By default H2 writes up to half a
  * second later. The transcript could then miss commands that the hosts received, and a step would repeat its acts under
- * a new id. A power loss can still lose the last commits, because H2 does not wait for the disk.
+ * a new id. With {@link DurablePath}, the commit survives a power cut too.
  *
  * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
  * Cancelling a running step could then stop the whole engine.
@@ -30,6 +33,9 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
 
     /** Matches an H2 URL whose path has no scheme other than {@code file:}. A single letter is a Windows drive. */
     private static final Pattern ORDINARY_FILE = Pattern.compile("^(?i:jdbc:h2:(file:)?)(?![a-zA-Z]{2,}:)");
+
+    /** Matches an H2 URL that names a local file, up to the file's schemes. */
+    private static final Pattern LOCAL_FILE = Pattern.compile("(?i)^jdbc:h2:(?!(mem|tcp|ssl):)(file:)?(durable:)?");
 
     /** A run uses nearly 500 distinct statements. By default H2 keeps eight for each connection, and parses the rest anew. */
     private static final int CACHED_STATEMENTS = 512;
@@ -52,6 +58,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
+        DurablePath.install();
         ConfigurableEnvironment environment = context.getEnvironment();
         Map<String, Object> added = addedProperties(environment.getProperty(URL, ""));
         added.keySet().removeIf(name -> !name.equals(URL) && environment.containsProperty(name));
@@ -82,10 +89,17 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         if (!lowerCase.startsWith("jdbc:h2:")) {
             return url;
         }
-        String durable = lowerCase.startsWith("jdbc:h2:mem:")
-                ? url
-                : withDefault(ORDINARY_FILE.matcher(url).replaceFirst("jdbc:h2:async:"), "WRITE_DELAY", 0);
+        String durable =
+                lowerCase.startsWith("jdbc:h2:mem:") ? url : withDefault(withDurableFile(url), "WRITE_DELAY", 0);
         return withDefault(durable, "QUERY_CACHE_SIZE", CACHED_STATEMENTS);
+    }
+
+    private static String withDurableFile(String h2Url) {
+        Matcher file = LOCAL_FILE.matcher(ORDINARY_FILE.matcher(h2Url).replaceFirst("jdbc:h2:async:"));
+        return file.find()
+                ? file.replaceFirst("jdbc:h2:durable:").replaceAll("(?i);(WRITE_DELAY|MAX_COMPACT_TIME)=[^;]*", "")
+                        + DurablePath.SETTINGS
+                : h2Url;
     }
 
     private static String withDefault(String h2Url, String setting, int value) {

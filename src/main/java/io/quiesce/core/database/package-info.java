@@ -1,6 +1,6 @@
 /**
- * Tells what kind of database this is, and what its errors mean: transient, closed, or not a lab's. It knows no other
- * package of ours but {@code basics}.
+ * Tells what kind of database this is, and what its errors mean: transient, closed, or not a lab's. It also makes an
+ * H2 file survive a power cut. It knows no other package of ours but {@code basics}.
  */
 @NullMarked
 package io.quiesce.core.database;

@@ -18,19 +18,23 @@ class DatabaseAddressTest {
     @Test
     void anH2FileIsOpenedWithoutWriteDelay() {
         assertThat(reliableUrl("jdbc:h2:file:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE"))
-                .isEqualTo("jdbc:h2:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo(
+                        "jdbc:h2:durable:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
         assertThat(reliableUrl("jdbc:h2:~/quiesce"))
-                .isEqualTo("jdbc:h2:async:~/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:~/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
         assertThat(reliableUrl("jdbc:h2:C:/quiesce"))
-                .isEqualTo("jdbc:h2:async:C:/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:C:/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
     }
 
     @Test
-    void anotherWayToTheFileOrToAServerIsLeftAlone() {
+    void anotherWayToTheFileIsMadeDurableOnceButAServerIsNot() {
+        assertThat(reliableUrl(reliableUrl("jdbc:h2:./quiesce")))
+                .containsOnlyOnce("durable:")
+                .containsOnlyOnce("WRITE_DELAY");
         assertThat(reliableUrl("jdbc:h2:async:./quiesce"))
-                .isEqualTo("jdbc:h2:async:./quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
         assertThat(reliableUrl("jdbc:h2:file:nio:./quiesce"))
-                .isEqualTo("jdbc:h2:file:nio:./quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:nio:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
         assertThat(reliableUrl("jdbc:h2:tcp://db/quiesce"))
                 .isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
     }
@@ -73,9 +77,9 @@ class DatabaseAddressTest {
     }
 
     @Test
-    void settingsGivenInTheUrlAreKept() {
+    void settingsGivenInTheUrlAreKeptExceptForAWriteDelay() {
         assertThat(reliableUrl("jdbc:h2:~/quiesce;write_delay=100;query_cache_size=8"))
-                .isEqualTo("jdbc:h2:async:~/quiesce;write_delay=100;query_cache_size=8");
+                .isEqualTo("jdbc:h2:durable:async:~/quiesce;query_cache_size=8;WRITE_DELAY=0;MAX_COMPACT_TIME=0");
         assertThat(reliableUrl("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"))
                 .isEqualTo("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"
                         + "&ApplicationName=quiesce&connectTimeout=5");

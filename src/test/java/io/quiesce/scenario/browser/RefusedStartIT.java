@@ -64,7 +64,7 @@ class RefusedStartIT {
 
             assertThat(lab.output())
                     .contains(
-                            "the database jdbc:h2:async:" + directory.resolve("db") + " has been in use",
+                            "the database jdbc:h2:durable:async:" + directory.resolve("db") + " has been in use",
                             "--quiesce.inventory=…",
                             "--quiesce.lab-database=true")
                     .doesNotContain("\tat ", "Caused by");

@@ -1,6 +1,7 @@
 package io.quiesce.scenario.crash;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.database.DurablePath;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -410,9 +411,13 @@ public final class CrashScenario implements AutoCloseable {
 
     /** Opens the database. Use it only while no engine runs. */
     public DataSource dataSource() {
-        return plan.store() == Store.H2
-                ? new DriverManagerDataSource(database, "sa", "")
-                : new DriverManagerDataSource(database);
+        if (plan.store() != Store.H2) {
+            return new DriverManagerDataSource(database);
+        }
+        // plain H2 may set a file back to an older state if a kill has interrupted a write
+        DurablePath.install();
+        return new DriverManagerDataSource(
+                "jdbc:h2:durable:" + directory.resolve("db") + DurablePath.SETTINGS, "sa", "");
     }
 
     /** Starts an unharmed engine after the voyage. It lives long enough to profit from the optimising compiler. */
