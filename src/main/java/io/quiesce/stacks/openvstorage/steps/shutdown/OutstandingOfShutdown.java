@@ -160,7 +160,9 @@ public final class OutstandingOfShutdown {
         String cluster = plan.get().cluster();
         List<UnflushedWrites> unflushed = unflushed(runId);
         lastSample(runId)
-                .filter(any -> unflushed.isEmpty() && isAnyNodeOff(runId))
+                .filter(any -> unflushed.isEmpty()
+                        && isAnyNodeOff(runId)
+                        && !plan.get().pools().isEmpty())
                 .ifPresent(flush -> {
                     Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
                     (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))

@@ -4,13 +4,16 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
@@ -53,6 +56,7 @@ final class SurveyEnvironment implements PlanSurvey {
     private final Participants participants;
     private final OwnGuest ownGuest;
     private final AbsentOwners absentOwners;
+    private final SeenNodes seen;
 
     SurveyEnvironment(
             EnvironmentProbe look,
@@ -62,7 +66,8 @@ final class SurveyEnvironment implements PlanSurvey {
             BatteryPlans battery,
             Participants participants,
             OwnGuest ownGuest,
-            AbsentOwners absentOwners) {
+            AbsentOwners absentOwners,
+            SeenNodes seen) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
@@ -71,6 +76,7 @@ final class SurveyEnvironment implements PlanSurvey {
         this.participants = participants;
         this.ownGuest = ownGuest;
         this.absentOwners = absentOwners;
+        this.seen = seen;
     }
 
     @Override
@@ -102,6 +108,9 @@ final class SurveyEnvironment implements PlanSurvey {
                 whole.without(leftOut).withFlushedBefore(absent.flushed().keySet());
         List<Finding> ofStack = new ArrayList<>(absent.findings(plan));
         ofStack.addAll(LeftOutOfPlan.findings(whole, SurveyFindings.of(survey, absent.keys()), vpools, leftOut));
+        if (isOnlyBackendLeft(survey, plan)) {
+            ofStack.removeIf(finding -> ShutdownCode.NO_MASTER.id().equals(finding.code()));
+        }
         List<String> goingOff = Stream.of(plan.extras(), plan.masters(), plan.backends())
                 .flatMap(List::stream)
                 .map(NodeToPowerOff::node)
@@ -113,5 +122,13 @@ final class SurveyEnvironment implements PlanSurvey {
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
+    }
+
+    /** The power may fail again when a restart has switched on only the backend. Its shutdown needs no master. */
+    private boolean isOnlyBackendLeft(Survey survey, ShutdownPlan plan) {
+        List<String> storage = OpenVStorage.storageNodes(survey.cluster());
+        return !plan.backends().isEmpty()
+                && survey.off().containsAll(Target.listOf(plan.cluster(), storage))
+                && seen.shutDown(plan.cluster()).containsAll(storage);
     }
 }
