@@ -233,14 +233,16 @@ final class Person {
             }
             if (tasks().contains(task)) {
                 question = read(run, task, element);
-                boolean givesUp = times > MAX_FUTILE_RETRIES
+                // the last question of a restart has no abandon
+                String wayOut = element.equals("Task_ReviewDifferences") ? "accept" : "abandon";
+                boolean givesUp = times > (wayOut.equals("accept") ? 1 : MAX_FUTILE_RETRIES)
                         && needsNewRun(run, element)
-                        && choices(question).contains("abandon");
+                        && choices(question).contains(wayOut);
                 // nobody presses a power button here, but the BMC works again
                 String advised = element.equals("Task_SwitchOnByHand")
                         ? "retry"
                         : choices(question).get(0);
-                answer(question, element, givesUp ? "abandon" : advised);
+                answer(question, element, givesUp ? wayOut : advised);
             }
         } else if (move.get().equals(LATER)) {
             stage.time.pass(HOURS);
@@ -432,12 +434,17 @@ final class Person {
         if (flaws().isEmpty()) {
             return false;
         }
-        if (flaws().stream().allMatch(flaw -> flaw.matches(".*(shutdown|reboot) was sent.*"))) {
+        checkClusters();
+        if (!flaws().isEmpty() && flaws().stream().allMatch(flaw -> flaw.matches(".*(shutdown|reboot) was sent.*"))) {
             // the warning advises to wait
             stage.time.pass(Duration.ofMinutes(31));
+            checkClusters();
         }
-        trial.world.model.clusters().stream().map(ScriptedCluster::name).forEach(stage::check);
         return !flaws().isEmpty() && pressButton();
+    }
+
+    private void checkClusters() {
+        trial.world.model.clusters().stream().map(ScriptedCluster::name).forEach(stage::check);
     }
 
     private List<String> flaws() {

@@ -1,6 +1,7 @@
 package io.quiesce.run.step;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /** How a step ended. */
@@ -30,6 +31,22 @@ public sealed interface Outcome {
 
     /** The step is unfinished and runs again after a pause. No thread waits meanwhile. */
     record Again(Duration after) implements Outcome {}
+
+    /** Joins the variables of two parts of a step that are both done. Otherwise returns the first that is not. */
+    default Outcome and(Outcome other) {
+        if (!(this instanceof Done first)) {
+            return this;
+        }
+        return other instanceof Done second
+                ? new Done(union(first.variables(), second.variables()), union(first.shown(), second.shown()))
+                : other;
+    }
+
+    private static Map<String, Object> union(Map<String, Object> first, Map<String, Object> second) {
+        Map<String, Object> all = new HashMap<>(first);
+        all.putAll(second);
+        return all;
+    }
 
     static Outcome done() {
         return new Done(Map.of(), Map.of());

@@ -100,7 +100,8 @@ class StartVariablesTest {
                 .containsEntry(
                         "open-vstorage-restart",
                         new RunbookStartVariables(
-                                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "notBefore")));
+                                Set.of("cluster", "reason"),
+                                Set.of("planOnly", "drainLimit", "notBefore", "leaveOut")));
         assertThat(RUNBOOKS.starts().entrySet())
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)

@@ -17,7 +17,7 @@ public enum RestartCode implements FindingCode {
             "data"),
     LEFT_ALONE("This restart leaves the node off. A later restart offers to bring it back."),
     BROUGHT_BACK(
-            "The node took no part in the last shutdown. It is switched on now, and the guests that Quiesce stopped there are started. If somebody still works on it, start the restart again and name it under Leave out."),
+            "The node took no part in the last shutdown. This restart switches it on, and starts the guests that Quiesce stopped there. If somebody still works on it, reject this plan, and name the node under Leave out in a new run."),
     CANNOT_BE_LEFT_OUT("A restart can leave out only nodes that do not answer."),
     AUTOSTART_RUNS_ELSEWHERE(
             "libvirt may start {vm} when this node boots, but a virtual machine of that name runs on {node}. Two copies can corrupt its disks. Stop it there first, or leave this node out.",

@@ -95,7 +95,8 @@ public record RestartPlan(
      * Makes the plan. Deterministic: the same record and inventory give the same plan.
      *
      * <p>The master that went down last starts first. Only its broker can start without the others, says the
-     * documentation of RabbitMQ 3.3. A master that never went down comes even before it.  After a stop of single servers the plan
+     * documentation of RabbitMQ 3.3. A master that never went down comes even before it.
+     * After a stop of single servers the plan
      * includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
      *
      * @param before the record of the last shutdown; if empty, roles and order come from the inventory
@@ -108,7 +109,10 @@ public record RestartPlan(
                 cluster.nodeNames().stream().filter(staysOff::contains).toList();
         Set<String> known = new TreeSet<>(before.map(PastShutdown::known).orElse(List.of()));
         known.removeAll(returningVolumes);
-        OpenVStorage.storageNodes(cluster).forEach(node -> known.removeAll(Problem.keysOfMissing(node)));
+        OpenVStorage.storageNodes(cluster).stream()
+                .map(Problem::keysOfMissing)
+                .filter(known::containsAll)
+                .forEach(known::removeAll);
         leftAlone.forEach(node -> known.addAll(Problem.keysOfMissing(node)));
         List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
         List<String> masters = new ArrayList<>(nodesToStart(cluster, OpenVStorage.MASTER, before, staysOff));

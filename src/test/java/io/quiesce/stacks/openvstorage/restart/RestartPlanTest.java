@@ -205,4 +205,15 @@ class RestartPlanTest {
                 .extracting(Finding::subject, Finding::severity)
                 .containsExactly(tuple("b1", FindingSeverity.INFORMS), tuple("m1", FindingSeverity.INFORMS));
     }
+
+    @Test
+    void aReturningNodeIsNoKnownProblemButABrokerThatWasStoppedStaysOne() {
+        List<String> known = List.of("e2/node", "e2/rabbitmq-server", "m1/rabbitmq-server", "vp1/a");
+        PastShutdown before =
+                new PastShutdown("run-1", Instant.EPOCH, Optional.empty(), roles, List.of(), List.of(), known);
+
+        assertThat(RestartPlan.of(cluster, Optional.of(before), Set.of(), Set.of("vp1/a"))
+                        .known())
+                .containsExactly("m1/rabbitmq-server");
+    }
 }

@@ -11,7 +11,6 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -59,10 +58,8 @@ final class SampleVirtualMachines implements Step {
             return Outcome.disturbed(machines.failure(
                     name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
         }
-        Outcome.Done sampled = (Outcome.Done) drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows);
-        Map<String, Object> variables = new HashMap<>(sampled.variables());
-        variables.put("slowOnBattery", isSlowOnBattery(context));
-        return new Outcome.Done(variables, sampled.shown());
+        return drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows)
+                .and(Outcome.done(Map.of("slowOnBattery", isSlowOnBattery(context))));
     }
 
     private boolean isSlowOnBattery(StepContext context) {
