@@ -47,7 +47,7 @@ class OpenVStorageFinalCheckIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
-    void aRestartThatLeavesTwoGuestsOffOnRunningNodesNamesThem() {
+    void nodesThatTheFirstRestartLeavesOffAreNoLossAndTheSecondStartsTheirGuests() {
         List<String> nodes = List.of(hosts.homeOf("web01"), hosts.homeOf("db01"));
         nodes.forEach(node -> hosts.setHasVolume(node, false));
         nodes.forEach(this::stop);
@@ -55,9 +55,9 @@ class OpenVStorageFinalCheckIT extends Story<ScriptedOpenVStorage> {
         start(RESTART).approve().endsWithoutLossAt(BACK);
         nodes.forEach(hosts::switchOnByHand);
 
-        StoryRun run = start(RESTART).approve();
+        start(RESTART).approve().endsWithoutLossAt(BACK);
 
-        run.endsWithWarningAt(BACK, "web01", "db01");
+        assertThat(List.of("web01", "db01")).allMatch(hosts::runs);
     }
 
     @Test
