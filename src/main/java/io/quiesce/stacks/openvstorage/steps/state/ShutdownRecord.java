@@ -107,6 +107,10 @@ public record ShutdownRecord(
         Map<String, String> allRoles = new TreeMap<>(roles);
         Map<String, List<String>> allServices = new TreeMap<>(services);
         List<String> allKnown = new ArrayList<>(known);
+        if (roles.values().stream().allMatch(OpenVStorage.BACKEND.word()::equals)) {
+            // with only the backend up, this run could not see which volumes were missing
+            allKnown.addAll(earlier.known);
+        }
         for (Stopped stop : down) {
             String node = stop.node();
             allRoles.put(node, earlier.roles.getOrDefault(node, ""));
