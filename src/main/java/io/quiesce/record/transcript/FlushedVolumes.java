@@ -32,9 +32,11 @@ public final class FlushedVolumes {
 
     /** Forgets the volumes that a probe has seen running on any node. */
     public void forget(String cluster, Set<String> running) {
-        findOwners(cluster).keySet().stream()
-                .filter(running::contains)
-                .forEach(volume -> transcript.write(() -> delete(cluster, volume)));
+        Set<String> back = findOwners(cluster).keySet();
+        back.retainAll(running);
+        if (!back.isEmpty()) {
+            transcript.write(() -> back.forEach(volume -> delete(cluster, volume)));
+        }
     }
 
     /** Returns the node of each volume that still counts as flushed. */
