@@ -55,8 +55,7 @@ public final class EngineHost {
     /** Whether the engine runs in the virtual machine with this UUID. Under KVM, systemd also uses it for a new machine id. */
     public boolean hasUuid(String uuid) {
         String plain = digits(uuid);
-        // SMBIOS 2.6 changed the byte order of the first three fields, and some hypervisors and guests disagree about
-        // it
+        // SMBIOS 2.6 changed the byte order of the first three fields, and hypervisor and guest may disagree
         String swapped = plain.replaceFirst("(..)(..)(..)(..)(..)(..)(..)(..)", "$4$3$2$1$6$5$8$7");
         return ids.stream().map(EngineHost::digits).anyMatch(id -> id.equals(plain) || id.equals(swapped));
     }

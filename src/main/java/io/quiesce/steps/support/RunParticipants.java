@@ -79,8 +79,7 @@ public final class RunParticipants {
                                 SKIPPED_AT_POWER_OFF,
                                 SKIPPED_AFTER_POWER_OFF,
                                 SKIPPED_AT_SHUTDOWN);
-                    // such a skip may name a node whose turn comes later. It waives that node's checks, so it must stay
-                    // on
+                    // a skip may name a node whose turn comes later. Its checks are waived, so it must stay on
                     case POWER_OFF -> absentFor(KEPT_ON, SKIPPED_AT_POWER_OFF);
                     case SINGLE_POWER_OFF -> absentFor(KEPT_ON);
                     case CLUSTER_SERVICES -> absentFor(Absence.values());

@@ -32,7 +32,7 @@ import java.util.TreeSet;
  */
 public final class Comparison {
 
-    /** Begins the subject of a difference in one guest. */
+    /** What a guest is called here and in the final check. */
     public static final String GUEST = "virtual machine";
 
     private static final int MAX_NAMED = 5;
@@ -60,8 +60,13 @@ public final class Comparison {
      * @param subject {@code node}, {@code role}, a unit's name, {@code virtual machine …} or {@code virtual machines}
      * @param now the current state, as the host reports it if possible
      * @param isMore whether the subject newly runs, or runs on another node; such a difference needs no action
+     * @param guest the name of the virtual machine that differs; empty for any other subject
      */
-    public record Difference(String where, String subject, String before, String now, boolean isMore) {
+    public record Difference(String where, String subject, String before, String now, boolean isMore, String guest) {
+
+        public Difference(String where, String subject, String before, String now, boolean isMore) {
+            this(where, subject, before, now, isMore, "");
+        }
 
         /** One line for people. */
         public String sentence() {
@@ -169,17 +174,17 @@ public final class Comparison {
             boolean runs = machine != null && machine.state().runs();
             Optional<String> other = runs ? Optional.empty() : newHostOf(name);
             if (other.isPresent()) {
-                addHarmless(node, subject(name), RUNNING, "running on " + other.get());
+                addGuest(node, name, RUNNING, "running on " + other.get(), true);
             } else if (machine == null) {
-                add(node, subject(name), RUNNING, listed.libvirt() ? "not there" : "not there, nor is libvirt");
+                addGuest(node, name, RUNNING, listed.libvirt() ? "not there" : "not there, nor is libvirt", false);
             } else if (!runs) {
-                add(node, subject(name), RUNNING, machine.state().word());
+                addGuest(node, name, RUNNING, machine.state().word(), false);
             }
         }
         for (VirtualMachine machine : VirtualMachines.notStopped(listed.machines())) {
             if (!ran.contains(machine.name())) {
                 String state = machine.state().word();
-                addHarmless(node, subject(machine.name()), NOT_RUNNING, state);
+                addGuest(node, machine.name(), NOT_RUNNING, state, true);
             }
         }
     }
@@ -195,8 +200,8 @@ public final class Comparison {
                 .min(Comparator.naturalOrder());
     }
 
-    private static String subject(String machine) {
-        return GUEST + " " + machine;
+    private void addGuest(String node, String name, String was, String is, boolean isMore) {
+        differences.add(new Difference(node, GUEST + " " + name, was, is, isMore, name));
     }
 
     private void addUnlessKnown(String node, String subject, String was, String is) {

@@ -44,15 +44,20 @@ public final class SurveyFindings {
 
     /** All findings, the gravest first. Identity and clock belong to the host check of all stacks. */
     public static List<Finding> of(Survey survey) {
-        return of(survey, Set.of());
+        return of(survey, Set.of(), true);
     }
 
-    /** @param explained the volumes that get findings of their own, because their node is off */
-    public static List<Finding> of(Survey survey, Set<String> explained) {
+    /**
+     * @param explained the volumes that get findings of their own, because their node is off
+     * @param needsMaster false if only the backend is left to shut down
+     */
+    public static List<Finding> of(Survey survey, Set<String> explained, boolean needsMaster) {
         SurveyFindings rules = new SurveyFindings(survey);
         rules.checkNodes(
                 OpenVStorage.targets(survey.cluster()), survey.volumeSample().without(explained));
-        rules.checkThatAMasterExists();
+        if (needsMaster) {
+            rules.checkThatAMasterExists();
+        }
         rules.checkArakoon();
         rules.checkRabbitMq();
         return rules.findings.stream().sorted().distinct().toList();

@@ -65,12 +65,16 @@ class ComparisonTest {
     }
 
     private void differs(String where, String subject, String before, String is) {
-        assertThat(differences()).containsExactly(new Difference(where, subject, before, is, false));
+        assertThat(differences()).containsExactly(new Difference(where, subject, before, is, false, guestIn(subject)));
     }
 
     /** Asserts a single difference that is reported but needs no action. */
     private void differsWithoutLoss(String where, String subject, String before, String is) {
-        assertThat(differences()).containsExactly(new Difference(where, subject, before, is, true));
+        assertThat(differences()).containsExactly(new Difference(where, subject, before, is, true, guestIn(subject)));
+    }
+
+    private static String guestIn(String subject) {
+        return subject.startsWith("virtual machine ") ? subject.split(" ", 3)[2] : "";
     }
 
     // ---- nothing
@@ -280,8 +284,8 @@ class ComparisonTest {
 
         assertThat(differences())
                 .containsExactly(
-                        new Difference("e1", "virtual machine web01", "running", "running on m1", true),
-                        new Difference("m1", "virtual machine web01", "not running", "running", true));
+                        new Difference("e1", "virtual machine web01", "running", "running on m1", true, "web01"),
+                        new Difference("m1", "virtual machine web01", "not running", "running", true, "web01"));
     }
 
     @Test

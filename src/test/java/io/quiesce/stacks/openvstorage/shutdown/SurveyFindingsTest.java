@@ -123,6 +123,15 @@ class SurveyFindingsTest {
         assertThat(findings()).hasSize(4).first().isEqualTo(blocks("ovs", ShutdownCode.NO_MASTER));
     }
 
+    @Test
+    void aShutdownOfOnlyTheBackendNeedsNoMaster() {
+        List.of("m1", "m2", "m3").forEach(m -> survey.nodes.get(m).role(OpenVStorage.EXTRA));
+
+        assertThat(SurveyFindings.of(survey.build(), Set.of(), false))
+                .hasSize(3)
+                .doesNotContain(blocks("ovs", ShutdownCode.NO_MASTER));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"PAUSED", "PMSUSPENDED", "CRASHED", "IDLE", "NO_STATE"})
     void aMachineThatCannotHearNeedsConsent(DomainState state) {

@@ -146,12 +146,10 @@ final class CompareWithBefore implements Step {
 
     /** A run that still has this difference reaches its end only after a person has accepted it. */
     private static FinalCheck.Compared asReviewed(Difference difference) {
-        String guest = Comparison.GUEST + " ";
-        String subject = difference.subject();
-        boolean isGuest = subject.startsWith(guest);
+        boolean isGuest = !difference.guest().isEmpty();
         return FinalCheck.Compared.withoutWarning(
                 isGuest ? Comparison.GUEST : "difference",
-                isGuest ? subject.substring(guest.length()) : subject,
+                isGuest ? difference.guest() : difference.subject(),
                 difference.where(),
                 difference.before(),
                 difference.now(),

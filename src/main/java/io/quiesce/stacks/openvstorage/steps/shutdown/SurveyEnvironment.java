@@ -13,7 +13,6 @@ import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
@@ -107,10 +106,8 @@ final class SurveyEnvironment implements PlanSurvey {
         ShutdownPlan plan =
                 whole.without(leftOut).withFlushedBefore(absent.flushed().keySet());
         List<Finding> ofStack = new ArrayList<>(absent.findings(plan));
-        ofStack.addAll(LeftOutOfPlan.findings(whole, SurveyFindings.of(survey, absent.keys()), vpools, leftOut));
-        if (isOnlyBackendLeft(survey, plan)) {
-            ofStack.removeIf(finding -> ShutdownCode.NO_MASTER.id().equals(finding.code()));
-        }
+        List<Finding> ofSurvey = SurveyFindings.of(survey, absent.keys(), !isOnlyBackendLeft(survey, plan));
+        ofStack.addAll(LeftOutOfPlan.findings(whole, ofSurvey, vpools, leftOut));
         List<String> goingOff = Stream.of(plan.extras(), plan.masters(), plan.backends())
                 .flatMap(List::stream)
                 .map(NodeToPowerOff::node)
