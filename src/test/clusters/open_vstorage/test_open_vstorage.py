@@ -72,6 +72,26 @@ class OpenVStorage(ClusterTest):
         self.judge_flush([tug])
         self.judge_service()
 
+    def test_node_away(self) -> None:
+        tug = self.cluster.node("tug")
+        others = [node for node in self.nodes if node is not tug]
+        self.start_from(on=True)
+        self.start("open-vstorage-stop-server", node="tug").finish()
+        self.since = time.time()
+
+        self.start("open-vstorage-shutdown").finish()
+        self.judge_flush(others)
+        self.start("open-vstorage-restart").finish()
+
+        self.assert_power([tug], self.since, [])
+        self.judge_service()
+
+        self.start("open-vstorage-restart").finish()
+
+        self.assert_power([tug], self.since, [Power.ON])
+        self.assert_power(others, self.since, [Power.HALTED, Power.ON])
+        self.judge_service()
+
     def test_careless(self) -> None:
         """Stops the guests, and then presses all power buttons at once."""
         self.start_from(on=True)
