@@ -86,7 +86,9 @@ final class MakeFinalCheck implements Step {
     public Outcome run(StepContext context) {
         FinalCheckRecord run = records.find(context.runId());
         FinalCheck result = check(context, run);
-        boolean mayWait = context.waited().compareTo(settings.timeout()) < 0
+        // one probe of a large cluster can outlast the timeout, and a passing fault still needs a second look
+        Duration polled = context.round() == 0 ? Duration.ZERO : context.waited();
+        boolean mayWait = polled.compareTo(settings.timeout()) < 0
                 && battery.since(context.lease().cluster()).isEmpty();
         if (!result.problems().isEmpty() && mayWait) {
             if (context.round() == 0) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.automation.notifications.message.RunWordings;
 import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.run.finalcheck.FinalChecks;
+import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.StoryWire;
 import io.quiesce.story.scripted.ScriptedHosts;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +72,23 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
         run.passes(BACK);
         assertThat(run.isLocked()).isTrue();
         assertThat(run.page("live").at("/answer/sentence").asText()).contains(FinalChecks.LABEL);
+
+        hosts.startWorkload("ledger");
+
+        run.endsWithoutLossAt(BACK);
+    }
+
+    @Test
+    void aFirstProbeThatOutlastsTheTimeoutIsRepeated(@Autowired StoryWire wire, @Autowired MovableClock clock) {
+        StoryRun run = rebooting("db-2");
+        hosts.stopWorkload("ledger");
+        wire.connect(hosts.sendingThrough((target, command) -> {
+            if (target.node().equals("db-1") && command.line().contains("ledger status")) {
+                clock.putForward(Duration.ofSeconds(70));
+            }
+            return hosts.run(target, command);
+        }));
+        run.until("the first probe", () -> run.notes().stream().anyMatch(note -> note.contains("The final check")));
 
         hosts.startWorkload("ledger");
 
