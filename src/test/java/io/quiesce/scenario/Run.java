@@ -189,16 +189,18 @@ public final class Run {
         return outcome();
     }
 
-    /** Returns the failures that the open tasks show. */
+    /** Returns the failures that the open tasks show, and why a series has paused. */
     private String failures() {
         StringBuilder failures = new StringBuilder();
-        openTasks()
-                .forEach(task -> failures.append(new Desk(port, "admin")
-                        .get("/engine-rest/task/" + task.path("id").asText()
-                                + "/variables/failure?deserializeValue=false")
-                        .body()
-                        .path("value")
-                        .asText()));
+        for (String variable : List.of("failure", "seriesProgress")) {
+            openTasks()
+                    .forEach(task -> failures.append(new Desk(port, "admin")
+                            .get("/engine-rest/task/%s/variables/%s?deserializeValue=false"
+                                    .formatted(task.path("id").asText(), variable))
+                            .body()
+                            .path("value")
+                            .asText()));
+        }
         return failures.toString();
     }
 

@@ -32,10 +32,11 @@ public final class SeenNodes implements PresenceListener {
     /** The minimum interval between writes for a node that keeps answering. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
+    /** The last write counts, whatever its time: the clock may have been set back. */
     private static final String UPDATE =
             """
             update seen_node set presence = ?, seen_at = ?, shut_down = (shut_down and ?)
-            where cluster = ? and node = ? and seen_at <= ?""";
+            where cluster = ? and node = ?""";
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -43,7 +44,7 @@ public final class SeenNodes implements PresenceListener {
 
     SeenNodes(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
-        // the column would round a finer time up, past the next sighting
+        // the column would round a finer time up, into the future
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
     }
 
@@ -110,7 +111,7 @@ public final class SeenNodes implements PresenceListener {
     private int change(String update, Target target, NodePresence presence, Instant now) {
         OffsetDateTime at = now.atOffset(ZoneOffset.UTC);
         return jdbc.sql(update)
-                .params(presence.name(), at, presence != NodePresence.UP, target.cluster(), target.node(), at)
+                .params(presence.name(), at, presence != NodePresence.UP, target.cluster(), target.node())
                 .update();
     }
 
@@ -146,7 +147,7 @@ public final class SeenNodes implements PresenceListener {
             return;
         }
         Instant before = answered.get(target);
-        if (before == null || Duration.between(before, now).compareTo(PAUSE) >= 0) {
+        if (before == null || Duration.between(before, now).abs().compareTo(PAUSE) >= 0) {
             saw(target, NodePresence.UP);
         }
     }

@@ -24,9 +24,8 @@ class SeenNodesTest {
     private static final Target NODE = new Target("ovs", "m1");
 
     private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
-    /** The column keeps milliseconds, and would round this time up past the next sighting. */
     private final SeenNodes seen =
-            new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T03:00:00.0007Z"), ZoneOffset.UTC));
+            new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T03:00:00Z"), ZoneOffset.UTC));
 
     private void asked(ScriptedCommandRunner node) {
         CommandRunner watched = seen.watching(node);
@@ -71,6 +70,19 @@ class SeenNodesTest {
 
         asked(new ScriptedCommandRunner().when("true").prints(""));
 
+        assertThat(presence()).containsExactly(NodePresence.UP);
+    }
+
+    /** A machine that has lost its power may come back with a clock that is behind. */
+    @Test
+    void aNodeThatAnswersIsNoLongerShutDownEvenIfTheClockWasSetBack() {
+        SeenNodes earlier = new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T05:00:00Z"), ZoneOffset.UTC));
+        earlier.saw(NODE, NodePresence.DOWN);
+        earlier.wasShutDown(NODE);
+
+        asked(new ScriptedCommandRunner().when("true").prints(""));
+
+        assertThat(seen.shutDown("ovs")).isEmpty();
         assertThat(presence()).containsExactly(NodePresence.UP);
     }
 }

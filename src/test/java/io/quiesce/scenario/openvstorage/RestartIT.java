@@ -46,6 +46,7 @@ class RestartIT extends ScenarioIT {
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(run.variable("comparison")).startsWith("Nothing differs");
+        assertThat(notes(run)).noneMatch(note -> note.startsWith("The final check found"));
         assertThat(hosts.off()).isEmpty();
         assertThat(hosts.sortedNodesAndObjectsOf("vm started"))
                 .isNotEmpty()
