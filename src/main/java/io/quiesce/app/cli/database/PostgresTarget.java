@@ -56,7 +56,7 @@ final class PostgresTarget implements AutoCloseable {
     }
 
     void requireEmpty(String name) {
-        List<String> existing = tables.names();
+        List<String> existing = tables.allNames();
         if (!existing.isEmpty()) {
             throw CommandFailure.fault("%s already has the table %s, expected an empty database. Nothing was copied."
                     .formatted(name, existing.get(0)));

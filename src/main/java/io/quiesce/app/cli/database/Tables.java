@@ -15,12 +15,19 @@ record Tables(Connection connection) {
         return JdbcClient.create(new SingleConnectionDataSource(connection, true));
     }
 
-    /** In lower case, without Flyway's history: each database has its own. */
+    /** The tables that are copied. Each database has its own history of migrations. */
     List<String> names() {
+        return allNames().stream()
+                .filter(name -> !name.equals("flyway_schema_history"))
+                .toList();
+    }
+
+    /** In lower case. Views do not count, because extensions such as pg_stat_statements add some to every database. */
+    List<String> allNames() {
         return jdbc().sql(
                         """
                 select lower(table_name) from information_schema.tables
-                where table_schema = current_schema and lower(table_name) <> 'flyway_schema_history' order by 1""")
+                where table_schema = current_schema and table_type = 'BASE TABLE' order by 1""")
                 .query(String.class)
                 .list();
     }

@@ -97,6 +97,22 @@ class DatabaseCopyIT {
     }
 
     @Test
+    void aViewOfAnExtensionIsNoData() {
+        target.client().sql("create view statistics as select 1").update();
+
+        Session copy = copy();
+
+        assertThat(copy.exitCode()).as(copy.err()).isZero();
+    }
+
+    @Test
+    void refusesATargetThatKeepsOnlyItsHistoryOfMigrations() {
+        target.client().sql("create table flyway_schema_history (version text)").update();
+
+        assertThat(copy().err()).contains("already has the table flyway_schema_history");
+    }
+
+    @Test
     void aFailureInALateTableLeavesNoTable() {
         edit("alter table work add column surplus int");
 
