@@ -2,6 +2,7 @@ package io.quiesce.remote.ssh;
 
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.inventory.SshOptions.AlgorithmKind;
 import io.quiesce.remote.ssh.auth.HostKeyCheck;
 import io.quiesce.remote.ssh.auth.LoginRefused;
 import java.io.InterruptedIOException;
@@ -33,8 +34,14 @@ final class ConnectFailures {
     private static final Pattern NO_SETTLEMENT =
             Pattern.compile("settlement of \\w*?(KeyExchange|HostKey|Cipher|MAC)\\w*: \\[([^,\\]]+)");
 
-    private static final Map<String, String> SSHD_SETTINGS =
-            Map.of("KeyExchange", "KexAlgorithms", "HostKey", "HostKeyAlgorithms", "Cipher", "Ciphers", "MAC", "MACs");
+    /** The keyword is the same in ssh_config and sshd_config. */
+    private record AlgorithmSetting(AlgorithmKind kind, String keyword) {}
+
+    private static final Map<String, AlgorithmSetting> SETTINGS = Map.of(
+            "KeyExchange", new AlgorithmSetting(AlgorithmKind.KEY_EXCHANGE, "KexAlgorithms"),
+            "HostKey", new AlgorithmSetting(AlgorithmKind.HOST_KEY, "HostKeyAlgorithms"),
+            "Cipher", new AlgorithmSetting(AlgorithmKind.CIPHER, "Ciphers"),
+            "MAC", new AlgorithmSetting(AlgorithmKind.MAC, "MACs"));
 
     private ConnectFailures() {}
 
@@ -54,8 +61,12 @@ final class ConnectFailures {
         throwIfInterrupt(e);
         Matcher algorithms = NO_SETTLEMENT.matcher(message(e));
         if (algorithms.find()) {
-            String why = "%s and Quiesce have no %s in common; enable %s in its sshd_config"
-                    .formatted(endpoint, SSHD_SETTINGS.get(algorithms.group(1)), algorithms.group(2));
+            AlgorithmSetting setting = Objects.requireNonNull(SETTINGS.get(algorithms.group(1)));
+            String limit = endpoint.options().algorithms().get(setting.kind());
+            String advice = limit == null
+                    ? "enable %s in its sshd_config".formatted(algorithms.group(2))
+                    : "the inventory's ssh_config limits them to " + limit;
+            String why = "%s and Quiesce have no %s in common; %s".formatted(endpoint, setting.keyword(), advice);
             return new NotConnected(Reason.NO_ALGORITHM, why, e);
         }
         Reason reason = reason(client, givenUp, e);

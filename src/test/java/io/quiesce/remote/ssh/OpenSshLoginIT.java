@@ -275,7 +275,10 @@ class OpenSshLoginIT extends InventoryFolder {
         server.authorize("dash", publicHalf(tools.key("key")));
 
         assertThat(run("IdentityFile key\n" + keyword + " " + offered)).isEqualTo(LOGGED_IN);
-        assertRefused(run("IdentityFile key\n" + keyword + " " + notOffered), Reason.NO_ALGORITHM, notOffered);
+        assertRefused(
+                run("IdentityFile key\n" + keyword + " " + notOffered),
+                Reason.NO_ALGORITHM,
+                "ssh_config limits them to " + notOffered);
     }
 
     @Test

@@ -43,7 +43,7 @@ record NodeHealth(String cluster, String node, Probe login, Probe sudo, Probe to
                 "Find out why the host key differs. If the new one is right, remove the old one with 'ssh-keygen -R'.";
             case LOGIN_REFUSED -> "Check the user, its shell, and that it accepts the key.";
             case THROTTLED -> "Add the address of Quiesce or of its jump host to sshd's PerSourcePenaltyExemptList.";
-            case NO_ALGORITHM -> "Enable that algorithm, and reload sshd.";
+            case NO_ALGORITHM -> "Allow a common algorithm on both sides. Reload sshd if you change its settings.";
             case REFUSED -> "Check the port, and that sshd runs.";
             case UNREACHABLE, SILENT -> "Check the address and the firewall, and that the host is up.";
             case NO_WAY -> "Check the host's name and its jump hosts.";
