@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.support.Generated;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AssignableTypeFilter;
-import org.springframework.util.ClassUtils;
 
 /**
  * The only test that knows the wording of findings. To approve a change, regenerate the file and read its diff.
@@ -23,19 +18,7 @@ class FindingSentencesTest {
 
     private static final Path APPROVED = Path.of("src/test/resources/approved/findings.txt");
 
-    private static final List<FindingCode> CODES = allCodes();
-
-    private static List<FindingCode> allCodes() {
-        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AssignableTypeFilter(FindingCode.class));
-        return scanner.findCandidateComponents("io.quiesce").stream()
-                .map(found -> ClassUtils.resolveClassName(found.getBeanClassName(), null))
-                .filter(type -> type != SampleCode.class)
-                .flatMap(type -> Stream.of(type.getEnumConstants()))
-                .map(FindingCode.class::cast)
-                .sorted(Comparator.comparing(FindingCode::id))
-                .toList();
-    }
+    private static final List<FindingCode> CODES = FindingCodes.ALL;
 
     private static String line(FindingCode code) {
         FindingTemplate template = code.template();

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.api.SupportBundle.BundledFinding;
 import io.quiesce.core.api.SupportBundle.BundledStep;
+import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.FindingCodes;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
+import java.util.Collections;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OwnTextsTest {
@@ -13,6 +17,27 @@ class OwnTextsTest {
     private static final String SCRIPT = "scripts/patroni/status.py";
     private static final ScriptFiles SHIPPED = ScriptFiles.of(RunbookFiles.scriptsInJar());
     private static final String UNCHANGED = SHIPPED.require(SCRIPT).sha256();
+
+    /** The names under which findings carry free text. */
+    private static final Set<String> FREE_TEXT =
+            Set.of("command", "errors", "failure", "output", "reason", "sentence", "warning", "why");
+
+    /** Their free text comes from Quiesce, from SSH or from a shipped command. */
+    private static final String NOT_QUOTING =
+            """
+            bmc.silent-before-restart bmc.silent-before-shutdown diagram.hook-not-drawn
+            host.no-answer host.no-login host.no-sudo host.not-trusted host.secret-from-memory host.secret-unavailable
+            host.state-not-writable host.throttled
+            openvstorage.server.other-node-unread openvstorage.server.quorum-at-risk
+            openvstorage.shutdown.arakoon-unread openvstorage.shutdown.node-unread openvstorage.shutdown.probe-unreadable
+            openvstorage.shutdown.rabbitmq-down openvstorage.shutdown.rabbitmq-not-allowed
+            openvstorage.shutdown.rabbitmq-stopped openvstorage.shutdown.rabbitmq-unread openvstorage.shutdown.vms-unread
+            openvstorage.vpool.clients-unread openvstorage.vpool.nfs-unread openvstorage.vpool.node-unlisted
+            openvstorage.vpool.pool-fault
+            patch.auto-command patch.not-tried patch.packages-unknown series.invalid-nodes
+            vxvm.cvm.member-is-silent vxvm.cvm.node-is-silent vxvm.cvm.outsider-is-silent
+            vxvm.cvm.possible-member-is-silent vxvm.cvm.probe-unread vxvm.join.last-reason
+            vxvm.leave.second-probe-failed vxvm.volume.unreadable""";
 
     private final OwnTexts own = new OwnTexts(false);
 
@@ -43,6 +68,18 @@ class OwnTextsTest {
         assertThat(textOf("check.critical")).isEmpty();
         assertThat(textOf("host.no-login")).isEqualTo("sesame");
         assertThat(own.withheld()).containsEntry("findings", 1L);
+    }
+
+    /** A new code with free text fails here until it is listed, above or in {@link OwnTexts}. */
+    @Test
+    void eachFindingWithFreeTextIsEmptiedUnlessItCannotQuoteAUser() {
+        own.add(check(null, ""));
+
+        assertThat(FindingCodes.ALL)
+                .filteredOn(code -> !Collections.disjoint(code.template().names(), FREE_TEXT))
+                .map(FindingCode::id)
+                .filteredOn(id -> !textOf(id).isEmpty())
+                .containsExactlyInAnyOrder(NOT_QUOTING.split("\\s+"));
     }
 
     @Test
