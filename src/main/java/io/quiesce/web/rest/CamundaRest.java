@@ -6,9 +6,11 @@ import java.util.EnumSet;
 import java.util.List;
 import org.camunda.bpm.engine.rest.filter.CacheControlFilter;
 import org.camunda.bpm.engine.rest.filter.EmptyBodyFilter;
+import org.camunda.bpm.engine.rest.impl.CamundaRestResources;
 import org.camunda.bpm.engine.rest.impl.FetchAndLockContextListener;
 import org.camunda.bpm.spring.boot.starter.property.CamundaBpmProperties;
 import org.camunda.bpm.spring.boot.starter.rest.CamundaJerseyResourceConfig;
+import org.glassfish.jersey.jackson.JacksonFeature;
 import org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.context.annotation.Bean;
@@ -18,9 +20,20 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class CamundaRest {
 
+    /** Jersey's own mappers answer malformed JSON in plain text. Beside Camunda's, chance would decide which of them does. */
+    static final class Resources extends CamundaJerseyResourceConfig {
+
+        @Override
+        protected void registerCamundaRestResources() {
+            registerClasses(CamundaRestResources.getResourceClasses());
+            registerClasses(CamundaRestResources.getConfigurationClasses());
+            register(JacksonFeature.withoutExceptionMappers());
+        }
+    }
+
     @Bean
     CamundaJerseyResourceConfig engineRestResources() {
-        return new CamundaJerseyResourceConfig();
+        return new Resources();
     }
 
     /** Answers the long polls for external tasks. */

@@ -86,4 +86,13 @@ class BodyLimitIT extends WithDecideRunbook {
         assertStatus(400, answer);
         assertThat(answer.body()).contains("malformed");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{", "{\"variables\": 1}"})
+    void theEngineRefusesAMalformedBodyInJson(String body) {
+        HttpResponse<String> answer = as("operator").post(REST + START, body);
+
+        assertStatus(400, answer);
+        assertThat(answer.headers().firstValue("Content-Type")).hasValue(JSON);
+    }
 }
