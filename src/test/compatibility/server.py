@@ -7,6 +7,7 @@ import re
 import subprocess
 import tempfile
 import time
+import zipfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -37,6 +38,7 @@ class Server:
     def __init__(self, port: int) -> None:
         self.port = port
         self.stage = ''
+        self.location = ''
         self.values: dict[str, str] = {}
         self.answers: dict[str, set[str]] = {}
 
@@ -52,6 +54,7 @@ class Server:
             response = connection.getresponse()
             kind = response.getheader('Content-Type', '')
             content = b'' if 'event-stream' in kind else response.read()
+        self.location = response.getheader('Location', '')
         facts = {f'status {response.status}'}
         facts |= {f'{name}: ' + VARYING.sub('*', value) for name, value in response.getheaders() if name.lower() not in TRANSPORT}
         document = None
@@ -63,11 +66,22 @@ class Server:
         return document
 
 
+def edit_runbooks(jar: Path, folder: Path) -> None:
+    """Saves edited copies of two shipped diagrams, which then need a release."""
+    folder.mkdir()
+    with zipfile.ZipFile(jar) as files:
+        for name in 'vxvm-rejoin.bpmn', 'ceph-start-host.bpmn':
+            diagram = files.read('BOOT-INF/classes/processes/' + name)
+            (folder / name).write_bytes(diagram.replace(b'name="Lock cluster"', b'name="Lock it"'))
+
+
 @contextlib.contextmanager
 def started(jar: Path) -> Iterator[Server]:
     line = ['java', '-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:ReservedCodeCacheSize=240m', '-jar', str(jar), '--server.port=0',
-            '--quiesce.lab-pace=0.05', '--quiesce.schedule.enabled=false', '--quiesce.status.after-runs=false', '--quiesce.seal.every=1d']
+            '--quiesce.lab-pace=0.05', '--quiesce.schedule.enabled=false', '--quiesce.status.after-runs=false', '--quiesce.seal.every=1d',
+            '--quiesce.approval.second-person=true', '--quiesce.runbooks=edited']
     with tempfile.TemporaryDirectory() as folder:
+        edit_runbooks(jar, Path(folder, 'edited'))
         log = Path(folder, 'log')
         with log.open('w') as output, subprocess.Popen(line, cwd=folder, stdout=output, stderr=output) as java:
             try:
