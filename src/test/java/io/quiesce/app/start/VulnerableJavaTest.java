@@ -16,6 +16,7 @@ class VulnerableJavaTest {
     @CsvSource({
         "17.0.15+6-Debian-1deb12u1, amd64, '', true",
         "17.0.21.0.3, x86_64, '', true",
+        "17.0.21.1, amd64, '', false",
         "17.0.21.1+2, amd64, '', false",
         "17.0.22, amd64, '', false",
         "21.0.13+8, amd64, '', true",
