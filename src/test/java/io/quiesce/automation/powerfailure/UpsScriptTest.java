@@ -132,8 +132,8 @@ class UpsScriptTest {
 
     @Test
     void reportsAlthoughNutAndSyslogHang() throws Exception {
-        program("upsc", "sleep 100");
-        program("logger", "sleep 100");
+        program("upsc", "exec sleep 100");
+        program("logger", "exec sleep 100");
         environment.putAll(Map.of("QUIESCE_UPS", "myups", "QUIESCE_LATEST", folder + "/missing/latest"));
 
         call(NAME + " fails");
