@@ -19,6 +19,7 @@ ACCEPTED = {
     'the liveness probe shows no other health check (CVE-2026-59413)': (r'GET /actuator/health/liveness\?path=db ', '.*'),
     '1.2.0 adds these to the no-store of an event stream only now and then':
         (r'GET /runs/\{run}/events ', 'Cache-Control: no-cache.*|Expires: 0|Pragma: no-cache'),
+    'the final check of a turn sees every node, so none lacks a time': (r'GET .* \(paused, ', r'.*\.nodes\[]\.(at|seenAt): NoneType'),
     'nothing depends on these headers without CORS': ('.*', 'Vary: (Origin|Access-Control-Request-(Method|Headers))')}
 
 
