@@ -20,6 +20,8 @@ ACCEPTED = {
     '1.2.0 adds these to the no-store of an event stream only now and then':
         (r'GET /runs/\{run}/events ', 'Cache-Control: no-cache.*|Expires: 0|Pragma: no-cache'),
     'the final check of a turn sees every node, so none lacks a time': (r'GET .* \(paused, ', r'.*\.nodes\[]\.(at|seenAt): NoneType'),
+    'after some of its starts, 1.2.0 refuses malformed JSON in plain text':
+        (r'POST /engine-rest/.* \(malformed, ', r'\$: NoneType|Content-Type: text/plain'),
     'nothing depends on these headers without CORS': ('.*', 'Vary: (Origin|Access-Control-Request-(Method|Headers))')}
 
 
