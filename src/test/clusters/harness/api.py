@@ -126,7 +126,7 @@ class Run:
                     if not self._approve(question, may_block):
                         return "blocked"
                 else:
-                    assert may_ask == "anything" or kind in may_ask, f"{self.runbook} asks {kind}: {_describe(question)}"
+                    assert may_ask == "anything" or kind in may_ask, f"{self.runbook} asks {kind}: {describe(question)}"
                     return "asks"
         return "until"
 
@@ -198,5 +198,5 @@ def _holds_within_a_second(condition: Callable[[], object]) -> bool:
     return False
 
 
-def _describe(question: Any) -> str:
+def describe(question: Any) -> str:
     return "\n".join([question["title"], *(str(part.get("lines") or part.get("rows")) for part in question["parts"])])

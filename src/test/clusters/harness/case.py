@@ -15,6 +15,7 @@ from .errors import HarnessError, expect
 from .host import Host, Power
 from .machine import say
 from .quiesce import JAVA, Quiesce
+from .state import Baseline
 
 C = TypeVar("C", bound=Cluster)
 P = ParamSpec("P")
@@ -31,6 +32,7 @@ class Fixtures:
     quiesce: Quiesce | None = None
     cluster: Cluster | None = None
     layout: object = None
+    installed: Baseline | None = None
 
 
 class ClusterTest(unittest.TestCase):
@@ -64,7 +66,7 @@ class ClusterTest(unittest.TestCase):
             with self.must_pass():
                 fixtures.cluster.install()
             say("the cluster is ready")
-            fixtures.layout = layout
+            fixtures.layout, fixtures.installed = layout, Baseline(fixtures.cluster.state)
         return cast(C, fixtures.cluster)
 
     def spoil(self) -> None:
@@ -141,21 +143,37 @@ class ClusterTest(unittest.TestCase):
         assert not wrong, f"{'; '.join(wrong)} (expected: {words(expected)})"
 
     def conclude(self, passed: bool) -> None:
-        """The runner calls this after each test. It keeps the evidence, and ends what is still running."""
+        """The runner calls this after each test. It keeps the evidence, and ends what is still running.
+
+        A cluster that is handed on must be as it was installed.
+        """
         quiesce, cluster = self.fixtures.quiesce, self.fixtures.cluster
         self._end_playbook()
         try:
             if quiesce and quiesce.runs and self._end_runs(quiesce) and passed and cluster:
                 for node in cluster.nodes_on():
                     expect(f"the removal of the job directories on {node}", lambda: not node.job_directories(), timeout=90)
+            # A test that leaves hosts off has its way back in the next test.
+            if passed and self.fixtures.layout and self.fixtures.installed and cluster and cluster.nodes_on() == cluster.nodes:
+                self.fixtures.installed.assert_same(timeout=60)
         except Exception:
             passed = False
             raise
         finally:
             if not passed:
                 self.spoil()
-                for host in (cluster.hosts if cluster else []) + ([quiesce.host] if quiesce else []):
-                    host.save_logs(self.logs)
+                self._save_logs()
+
+    def save_evidence(self) -> None:
+        """Ends nothing, so that a person can look at a run that has failed."""
+        self._save_logs()
+        for run in self.fixtures.quiesce.runs if self.fixtures.quiesce else []:
+            run.save_record(self.logs)
+
+    def _save_logs(self) -> None:
+        quiesce, cluster = self.fixtures.quiesce, self.fixtures.cluster
+        for host in (cluster.hosts if cluster else []) + ([quiesce.host] if quiesce else []):
+            host.save_logs(self.logs)
 
     def _end_playbook(self) -> None:
         if self._playbook:
@@ -184,6 +202,15 @@ class ClusterTest(unittest.TestCase):
         if seconds := job.seconds():
             say(f"{job.runbook} took {seconds:.1f} s")
             self.timings.append(seconds)
+
+
+class SeededTest(ClusterTest):
+    """Its method `search` draws one case from `seed`. Only --search and --seed run it."""
+
+    def __init__(self, seed: int) -> None:
+        super().__init__("search")
+        self.seed = seed
+        self.name = f"seed-{seed}"
 
 
 class HarnessTest(ClusterTest):

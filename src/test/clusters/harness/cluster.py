@@ -78,6 +78,10 @@ class Cluster(abc.ABC):
     def install(self) -> None:
         """Adds the hosts, writes their files, calls `boot`, and waits until the cluster serves."""
 
+    def state(self) -> Mapping[str, object]:
+        """What a run and its way back must leave as it is, as nested dictionaries and sets."""
+        return {}
+
     @property
     def nodes(self) -> list[Node]:
         return [host for host in self.hosts if isinstance(host, Node)]

@@ -16,6 +16,7 @@ from .kernel import Process
 from .machine import REPOSITORY, missing_prerequisites
 
 CLUSTERS = REPOSITORY / "src/test/clusters"
+MAX_SEED = 100_000
 INTERRUPTIONS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
@@ -28,6 +29,11 @@ def parse_options() -> argparse.Namespace:
             raise argparse.ArgumentTypeError(f"'{stack}' is neither a folder with tests nor one of {', '.join(stacks)}")
         return found
 
+    def positive(text: str) -> int:
+        if not text.isdecimal() or not 0 < int(text) <= MAX_SEED:
+            raise argparse.ArgumentTypeError(f"'{text}' is no whole number from 1 to {MAX_SEED}")
+        return int(text)
+
     parser = argparse.ArgumentParser(description=__doc__)
     target = parser.add_mutually_exclusive_group(required=True)
     target.add_argument("stack", nargs="?", type=folder, help=", ".join(stacks))
@@ -37,6 +43,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--deb", type=Path, default=REPOSITORY / "target/quiesce.deb", help="test another package")
     parser.add_argument("--logs", type=Path, help="where records and logs go, instead of a new folder in target/clusters")
     parser.add_argument("--record", action="store_true", help="renew the recorded outputs of the fast tests")
+    parser.add_argument("--search", type=positive, metavar="N", help="instead of the tests, try N seeds of the stack's search")
+    parser.add_argument("--seed", type=positive, help="replay this seed, or begin the search with it")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--list", action="store_true", help="print the names of the tests")
     mode.add_argument("--race", action="store_true", help="time the rolling reboot against Ansible, three times each")
@@ -50,7 +58,9 @@ def main() -> int:
     try:
         if options.enter:
             return _enter(options.enter)
-        tests = runner.select(runner.find_tests(options.stack), options.patterns)
+        searches = options.search or options.seed
+        tests = runner.find_search(options.stack, options.seed or 1, options.search or 1) if searches else runner.find_tests(options.stack)
+        tests = runner.select(tests, options.patterns)
         if options.list:
             print(*(test.name for test in tests), sep="\n")
             return runner.PASSED

@@ -5,12 +5,12 @@ import signal
 import statistics
 import sys
 import unittest
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from pathlib import Path
 
 from . import sandbox
-from .case import ClusterTest, HarnessTest
+from .case import ClusterTest, HarnessTest, SeededTest
 from .errors import HarnessError
 from .machine import say
 from .time_spent import KINDS, time_spent
@@ -21,17 +21,29 @@ RACERS = ("test_roll", "test_roll_ansible")
 ROUNDS = 3
 
 
-def find_tests(folder: Path) -> list[ClusterTest]:
-    """The tests of a folder's test_*.py, in the order in which they are written."""
+def _classes(folder: Path) -> Iterator[type[ClusterTest]]:
     sys.path.append(str(folder.parent))
-    tests = []
     for file in sorted(folder.glob("test_*.py")):
         module = importlib.import_module(f"{folder.name}.{file.stem}")
         for case in vars(module).values():
             if inspect.isclass(case) and issubclass(case, ClusterTest) and case.__module__ == module.__name__:
-                names = dict.fromkeys(name for ancestor in reversed(case.__mro__) for name in vars(ancestor))
-                tests += [case(name) for name in names if name.startswith("test_")]
+                yield case
+
+
+def find_tests(folder: Path) -> list[ClusterTest]:
+    """The tests of a folder's test_*.py, in the order in which they are written."""
+    tests = []
+    for case in _classes(folder):
+        names = dict.fromkeys(name for ancestor in reversed(case.__mro__) for name in vars(ancestor))
+        tests += [case(name) for name in names if name.startswith("test_")]
     return tests
+
+
+def find_search(folder: Path, first: int, count: int) -> list[ClusterTest]:
+    for case in _classes(folder):
+        if issubclass(case, SeededTest):
+            return [case(seed) for seed in range(first, first + count)]
+    raise HarnessError(f"{folder.name} has no seeded search; run it without --search and --seed")
 
 
 def select(tests: Sequence[ClusterTest], patterns: Sequence[str]) -> list[ClusterTest]:
@@ -49,15 +61,16 @@ def run_tests(tests: Sequence[ClusterTest], fail_fast: bool, hold: bool) -> int:
     for test in tests:
         say(f"=== {test.name}")
         verdict = _judge(test)
-        if hold and (verdict != PASSED or test is tests[-1]):
-            _hold()
-        verdict = max(verdict, _judge(unittest.FunctionTestCase(lambda: test.conclude(verdict == PASSED))))
+        finish = test.save_evidence if hold and verdict != PASSED else lambda: test.conclude(verdict == PASSED)
+        verdict = max(verdict, _judge(unittest.FunctionTestCase(finish)))
         say(_line(test, verdict))
         verdicts.append(verdict)
-        if fail_fast and verdict != PASSED:
+        if (fail_fast or hold) and verdict != PASSED:
             break
     print("", *map(_line, tests, verdicts), sep="\n")
     print(f"{verdicts.count(PASSED)} of {len(tests)} tests passed. Records and logs are in {ClusterTest.fixtures.logs}")
+    if hold:
+        _hold()
     return max(verdicts)
 
 

@@ -69,7 +69,9 @@ class CleanUp(CommandTest):
         held = subprocess.Popen([*self.environment, *self.command, "-k", "one_host", "--hold"], stdout=subprocess.PIPE, text=True)
         self.enterContext(held)
         self.addCleanup(held.kill)
-        advice = next(line for line in held.stdout or [] if "--enter" in line)
+        lines = (line for line in held.stdout or [] if "tests passed" in line or "--enter" in line)
+        self.assertIn("1 of 1 tests passed", next(lines), "the verdict must come before the hold")
+        advice = next(lines)
         return held, sandbox.Sandbox(self.cache / "sandboxes" / advice.split()[-1].removesuffix("/HOST"))
 
     def assert_nothing_left(self) -> None:

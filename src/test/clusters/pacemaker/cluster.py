@@ -7,14 +7,13 @@ import xml.etree.ElementTree as xml
 from dataclasses import dataclass
 from pathlib import Path
 
-from harness import Cluster, Event, HarnessError, Host, Image, Node, Power, Writer, network, wait_for, witness
+from harness import Cluster, Event, HarnessError, Host, Image, Node, Power, Writer, network, units, wait_for, witness
 
 FILES = Path(__file__).parent / "files"
 SERVICE_ADDRESS = network.address(50)
 SETTLE = "crm_resource --wait --timeout 300s"
-OFF, ON = ("off", "false", "no", "0"), ("on", "true", "yes", "1")
-DEFAULTS = {"standby": OFF, "maintenance": OFF, "maintenance-mode": OFF, "stop-all-resources": OFF, "shutdown-lock": OFF,
-            "is-managed": ON, "stonith-enabled": ON, "startup-fencing": ON, "target-role": ("started",), "no-quorum-policy": ("stop",)}
+# Pacemaker and its agents keep their own notes in these attributes.
+BOOKKEEPING = ("#", "last-lrm-refresh", "fail-count-", "last-failure-", "master-")
 
 IMAGE = Image(
     "pacemaker", ("corosync", "pacemaker", "pacemaker-cli-utils", "resource-agents", "fence-agents"),
@@ -144,16 +143,13 @@ class Meadow(Cluster):
         status = self.status() if status is None else status
         return [node.attrib["name"] for node in status.iterfind("nodes/node[@online='true'][@pending='false']")]
 
-    def cib_settings(self) -> set[str]:
-        """The resources and constraints, each setting that holds the cluster back, and Quiesce's own marks."""
+    def state(self) -> dict[str, object]:
         cib = self._ask("cibadmin --query")
-        found = {f"{each.tag} {each.get('id')}" for each in [*cib.iterfind("configuration/constraints/*"), *cib.iter("primitive")]}
-        for owner in [*cib.iterfind("configuration/*/*"), *cib.iter("node_state")]:
-            for pair in owner.iter("nvpair"):
-                name, value = pair.attrib["name"], pair.get("value", "").lower()
-                if name.startswith("quiesce") or (name in DEFAULTS and value not in DEFAULTS[name]):
-                    found.add(f"{name}={value} of {owner.get('uname') or owner.get('id')}")
-        return found
+        return {"cib": {section.tag: _content(section) for section in cib.iterfind("configuration/*")},
+                "transient": {node.get("uname"): _content(each) for node in cib.iter("node_state") for each in node.iter("transient_attributes")},
+                "corosync": {node: node.disk.read("/etc/corosync/corosync.conf") for node in self.nodes},
+                # The service may run on any node, and `faults` looks for it.
+                "units": {node: units(node, ignored=("till.",)) for node in self.nodes}}
 
     def spans(self, since: float = 0) -> list[Span]:
         found = []
@@ -204,6 +200,17 @@ class Ledger(Meadow):
     def _service_faults(self, status: xml.Element) -> list[str]:
         holders, promoted = [node.name for node in self.holders()], places(status, "ledger", "Promoted")
         return [] if len(holders) == 1 and holders == promoted else [f"the primary is on {promoted}, and serves on {holders}"]
+
+
+def _content(element: xml.Element) -> dict[str, object]:
+    """An empty set of attributes has no content: crm_attribute leaves one behind when it deletes the last value."""
+    found: dict[str, object] = {name: value for name, value in element.attrib.items() if name != "id"}
+    for child in element:
+        if child.tag != "nvpair":
+            found[child.get("id", child.tag)] = _content(child)
+        elif not child.attrib["name"].startswith(BOOKKEEPING):
+            found[child.attrib["name"]] = child.get("value")
+    return found
 
 
 def places(status: xml.Element, resource: str, *roles: str) -> list[str]:

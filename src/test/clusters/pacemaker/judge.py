@@ -1,10 +1,10 @@
 """Judges a procedure by the cluster, the hosts' logs, their power and the client. It never asks Quiesce."""
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, pairwise
 
-from harness import REBOOTED_ONCE, HarnessError, Node, Power, witness
+from harness import REBOOTED_ONCE, Baseline, HarnessError, Node, Power, witness
 
 from .cluster import Meadow, pacemaker_log
 
@@ -18,7 +18,7 @@ class Judge:
 
     def __init__(self, cluster: Meadow, spare: Node | None = None) -> None:
         self.cluster, self.spare = cluster, spare
-        self.settings, self.busy, self.since = cluster.cib_settings(), cluster.busy_node(), time.time()
+        self.before, self.busy, self.since = Baseline(cluster.state), cluster.busy_node(), time.time()
 
     def roll(self, procedure: Procedure, ended_at: Callable[[], float]) -> None:
         procedure()
@@ -32,7 +32,7 @@ class Judge:
         stopping = [node for node in self.cluster.nodes_on() if "stopping" in node.attempt("systemctl is-system-running").out]
         assert not self.stops() and not stopping, f"it should have been refused: {self.stops() or stopping}"
         self._assert_data()
-        self._verdict(self._settings(), self._power([]))
+        self._verdict(self.before.differences(), self._power([]))
         assert not self.stops() and self.cluster.holders() == [self.busy], f"{self.busy} no longer runs the service alone: {self.stops()}"
 
     def shutdown(self, procedure: Procedure) -> None:
@@ -57,7 +57,7 @@ class Judge:
         lines = [line for node in self.cluster.nodes for line in pacemaker_log(node, "Requesting fencing") if line.time > self.since]
         return {name for line in lines for name in re.findall(r"node (\w+)", line.text)}
 
-    def _verdict(self, *objections: Iterator[str]) -> None:
+    def _verdict(self, *objections: Iterable[str]) -> None:
         found = list(chain(*objections, self._harm()))
         assert not found, "; ".join(found)
 
@@ -103,15 +103,10 @@ class Judge:
         if not self._first(self.busy, "till stopped"):
             yield f"the service was not stopped in order on {self.busy}"
 
-    def _settings(self) -> Iterator[str]:
-        now = self.cluster.cib_settings()
-        yield from (f"left behind: {setting}" for setting in now - self.settings)
-        yield from (f"the operator's setting is gone: {setting}" for setting in self.settings - now)
-
     def _whole(self) -> Iterator[str]:
         try:
             yield from self.cluster.faults(self.spare)
-            yield from self._settings()
+            yield from self.before.differences()
         except HarnessError as error:
             yield f"the cluster is not whole: {error}"
 

@@ -65,7 +65,7 @@ class Controls(MeadowTest):
         judge = Judge(self.cluster)
         with self.must_pass():
             judge.shutdown(ByHand(self.cluster).shutdown)
-        with self.must_fail("left behind: stop-all-resources"):
+        with self.must_fail("stop-all-resources was absent"):
             judge.restart(Careless(self.cluster).restart)
 
     def test_kept_careless(self) -> None:

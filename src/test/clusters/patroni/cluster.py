@@ -7,7 +7,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
-from harness import Cluster, Event, HarnessError, Host, Image, Writer, network, wait_for, witness
+from harness import Cluster, Event, HarnessError, Host, Image, Writer, network, units, wait_for, witness
 
 CONFIG = "/etc/patroni/config.yml"
 PATRONICTL = f"patronictl -c {CONFIG}"
@@ -134,6 +134,15 @@ class Orchard(Cluster):
 
     def keys(self) -> dict[str, str]:
         return dict(map(_decode, self._etcd("kv/range")[0].get("kvs", [])))
+
+    def state(self) -> dict[str, object]:
+        keys = self.keys()
+        # Patroni empties the key of a switchover, and does not delete it.
+        return {"settings": json.loads(keys["config"]), "switchover": json.loads(keys.get("failover") or "{}"), "system id": keys["initialize"],
+                "etcd": set(next(filter(Host.is_on, self.voters)).run("etcdctl member list").splitlines()),
+                "files": {host: {"patroni": json.loads(host.disk.read(CONFIG)), "postgresql": host.disk.read(f"{DATA}/postgresql.auto.conf")}
+                          for host in self.members},
+                "units": {host: units(host) for host in self.voters}}
 
     def revision(self) -> int:
         return int(self._etcd("kv/range")[0]["header"]["revision"])

@@ -3,9 +3,8 @@ import json
 import time
 from collections.abc import Callable
 from itertools import pairwise
-from typing import Any
 
-from harness import REBOOTED_ONCE, ClusterTest, Host, Power, say, witness
+from harness import REBOOTED_ONCE, Baseline, ClusterTest, Host, Power, say, witness
 
 from .cluster import Orchard
 
@@ -21,14 +20,9 @@ class Judge:
         self._test = test
         self.cluster = cluster
         self.leader = cluster.leader()
-        self._settings = self._read_settings()
+        self.before = Baseline(cluster.state)
         self._revision = cluster.revision()
         self.since = time.time()
-
-    def _read_settings(self) -> dict[str, Any]:
-        keys = self.cluster.keys()
-        settings = {**json.loads(keys["config"]), "pending switchover": json.loads(keys.get("failover") or "{}")}
-        return {name: value for name, value in settings.items() if value}
 
     def _first(self, host: Host, pattern: str, after: float = 0) -> float:
         """Infinity stands for never."""
@@ -44,7 +38,7 @@ class Judge:
     def whole(self) -> None:
         faults = self.cluster.faults()
         assert not faults, f"the cluster is not whole: {', '.join(faults)}"
-        self._test.assertEqual(self._read_settings(), self._settings, "the settings have changed")
+        self.before.assert_same()
         self.cluster.writer.assert_writes(timeout=20)
         self.cluster.writer.assert_none_lost(self.cluster.rows)
 
@@ -75,7 +69,7 @@ class Judge:
                 leaders, asked = [*leaders, value], False
         assert len(leaders) == 2, f"there should be one switchover, but the leaders were {leaders}"
         promotions = self._promotions()
-        self._test.assertEqual([name for _, name in promotions], [] if "standby_cluster" in self._settings else leaders[1:], "promotions")
+        self._test.assertEqual([name for _, name in promotions], [] if "standby_cluster" in self.cluster.dynamic_settings() else leaders[1:], "promotions")
         assert all(at < self._first(self.leader, "host stops") for at, _ in promotions), f"{self.leader} went down before the promotion"
 
     def refusal(self, procedure: Callable[[Until], None]) -> None:
@@ -84,7 +78,7 @@ class Judge:
         # A reboot that has just been sent needs a moment to show.
         time.sleep(3)
         assert not self._stopped(), f"it should have been refused, but {self._stopped()} stopped or started"
-        self._test.assertEqual(self._read_settings(), self._settings, "the settings have changed")
+        self.before.assert_same()
         assert "config" not in dict(self.cluster.history(self._revision)), "the settings were changed for a while"
         assert self.cluster.leader() == self.leader, f"{self.leader} no longer leads"
 

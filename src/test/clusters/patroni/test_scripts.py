@@ -78,9 +78,10 @@ class Scripts(ClusterTest):
         self.expect_whole(judge)
 
     def test_no_successor_no_leader_no_quorum(self) -> None:
-        judge = self.install(Orchard)
+        self.install(Orchard)
         for host in self.pear, self.plum:
             self.cluster.reconfigure(host, {"nofailover": True})
+        judge = Judge(self, self.cluster)
         self.save_apis("nofailover")
         self.script(self.pear, "may-stop apple", 2, "No replica can take over")
 
@@ -115,6 +116,21 @@ class Scripts(ClusterTest):
         self.script(self.plum, "drain plum")
 
         self.assertNotEqual(self.cluster.leader(), self.plum)
+        self.expect_whole(judge)
+
+    def test_scheduled_switchover_and_a_replica_that_does_not_start(self) -> None:
+        judge = self.install(Orchard)
+        self.apple.run(f"{PATRONICTL} switchover --force --master apple --candidate pear --scheduled 2099-01-01T00:00+00:00")
+        self.script(self.apple, "may-stop apple", 1, "a switchover is scheduled")
+        self.apple.run(f"{PATRONICTL} flush --force orchard switchover; {PATRONICTL} pause --wait")
+
+        self.close_stop_and_start(self.apple)
+        self.plum.run(f"mv {DATA}/pg_notify {DATA}/lost")
+        self.script(self.pear, "open", 3, "PostgreSQL does not run on plum")
+        self.plum.run(f"mv {DATA}/lost {DATA}/pg_notify")
+        self.script(self.pear, "open")
+
+        self.apple.run(f"{PATRONICTL} resume --wait")
         self.expect_whole(judge)
 
     def test_standby_names_of_postgresql(self) -> None:
@@ -165,7 +181,7 @@ class Scripts(ClusterTest):
         self.assertEqual(self.cluster.leader(), self.apple)
 
     def test_etcd_host_is_judged_by_its_etcd(self) -> None:
-        self.install(layouts.WithEtcdHost)
+        judge = self.install(layouts.WithEtcdHost)
         self.save_apis("pair")
         self.save_host("etcd-host", self.plum)
 
@@ -174,6 +190,7 @@ class Scripts(ClusterTest):
         self.script(self.apple, "may-stop pear", 2, "no quorum")
         self.script(self.plum, "return plum")
         self.script(self.plum, "healthy plum")
+        self.expect_whole(judge)
 
     def test_cascade_breaks_without_its_source(self) -> None:
         self.install(layouts.Cascade)
