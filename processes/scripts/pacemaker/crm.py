@@ -56,10 +56,10 @@ class Cluster:
         self.nodes: Dict[str, xml.Element] = {node.attrib["name"]: node for node in status.iterfind("nodes/node[@type='member']")}
 
     def find(self, node: str) -> Optional[str]:
-        """Pacemaker's name for a node of the inventory. One of the two may have a domain."""
+        """Pacemaker's name for a node of the inventory. One of the two may have a domain, but no name stands for two nodes."""
         names = [known.attrib["name"] for known in self.status.iterfind("nodes/node")]
         same = [name for name in names if name in (node, ADDRESSES.get(node))]
-        same = same or [name for name in names if name.split(".")[0] == node.split(".")[0]]
+        same = same or [name for name in names if name.split(".")[0] == node.split(".")[0] and name not in ADDRESSES]
         return same[0] if len(same) == 1 else None
 
     def name_of(self, node: str) -> str:

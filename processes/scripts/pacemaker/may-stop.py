@@ -9,6 +9,7 @@ cluster = crm.cluster()
 names = [cluster.name_of(node) for node in ARGUMENTS]
 going = ", ".join(names)
 others = [name for name in cluster.nodes if name not in names]
+offline = [f"{name} is offline" for name in others if not cluster.is_online(name)]
 
 quorum = corosync.Quorum()
 votes = {name: quorum.votes_by_id.get(node.attrib["id"]) for name, node in cluster.nodes.items()}
@@ -16,19 +17,25 @@ online = [name for name, node in cluster.nodes.items() if crm.is_set(node, "onli
 leaving = set(names) | {name for name in online if crm.is_set(cluster.nodes[name], "shutdown")}
 staying_votes = quorum.total - sum(votes[name] or 0 for name in leaving)
 if staying_votes < quorum.needed or not cluster.has_quorum():
-    finish(CRITICAL, f"Without {going} the cluster has no quorum. Votes that stay: {staying_votes}, needed: {quorum.needed}.")
+    finish(CRITICAL, f"Without {going} the cluster has no quorum. Votes that stay: {staying_votes}, needed: {quorum.needed}.",
+           *[f"object: {fault}" for fault in offline],
+           "advice: " + ("Start the nodes that are offline." if offline else "Stop fewer nodes at a time, or shut the whole cluster down."))
 if cluster.unclean():
     finish(CRITICAL, f"{cluster.unclean()[0]} is unclean and has not been fenced, so its resources cannot move.")
 for name in online:
     if votes[name] is None:
         finish(UNKNOWN, f"{name} is online, but corosync-quorumtool shows no votes for its id {cluster.nodes[name].get('id')}: {quorum.members}")
 
-if cluster.has_option("maintenance-mode") or any(crm.is_set(cluster.nodes[name], "maintenance") for name in names):
-    finish(CRITICAL, f"Pacemaker would not move the resources from {going}, because of a maintenance mode.")
+held = ["the cluster"] if cluster.has_option("maintenance-mode") else [name for name in names if crm.is_set(cluster.nodes[name], "maintenance")]
+if held:
+    finish(CRITICAL, f"Pacemaker would not move the resources from {going}, because of a maintenance mode.",
+           *[f"object: {name} is in maintenance mode" for name in held], "advice: Ask who set that mode before you end it.")
 staying = [name for name in others
            if cluster.is_online(name) and not any(crm.is_set(cluster.nodes[name], flag) for flag in ("standby", "maintenance"))]
 if not staying:
-    finish(CRITICAL, f"Without {going}, no node could run resources.")
+    finish(CRITICAL, f"Without {going}, no node could run resources.",
+           *[f"object: {name}: {'in standby or maintenance mode' if cluster.is_online(name) else 'offline'}" for name in others],
+           "advice: Return another node to service first, or shut the whole cluster down.")
 after = cluster.without(names)
 stuck = cluster.unmanaged(names) or [f"{resource.get('id')} (its stop is blocked)" for name in names for resource in after.resources(name)]
 if stuck:
@@ -45,7 +52,7 @@ if primaries:
 services = {crm.title(service): crm.outage(service) for service in sorted(after.down()) if crm.is_primary(service) or cluster.failures()}
 services.update({crm.title(service): f"{crm.title(service)} {'' if service in serving else 'is stopped and '}can run nowhere else"
                  for service in lost})
-faults = [f"{name} is offline" for name in others if not cluster.is_online(name)] + cluster.failures()
+faults = offline + cluster.failures()
 if services or faults:
     finish(WARNING, f"The quorum holds without {going}, but {', '.join([*services.values(), *faults])}.",
            *[f"object: {name}" for name in [*services, *faults]])

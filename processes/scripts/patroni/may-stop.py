@@ -25,7 +25,8 @@ if any(member.node is None for member in etcd) and not set(ARGUMENTS) & set(loca
 leader = cluster.leader() or finish(CRITICAL, cluster.why_no_leader())
 staying = [member for member in cluster.serving() if member.node not in ARGUMENTS]
 if not staying:
-    finish(CRITICAL, f"Without {going}, no member would have the current data.")
+    finish(CRITICAL, f"Without {going}, no member would have the current data.", *problems.objects(problems.not_streaming(cluster, others)),
+           "advice: Bring a replica back or add one, or shut the whole cluster down.")
 
 leaders = [leader] if leader in staying else [member for member in staying if not forecast.obstacle(cluster, member, ARGUMENTS)]
 if not leaders:
@@ -34,6 +35,8 @@ if not leaders:
 
 behind = problems.behind(cluster, others)
 found = {**problems.not_streaming(cluster, others), **behind, **unhealthy}
+if cluster.scheduled_switchover:
+    found["a switchover is scheduled"] = f"It is due at {cluster.scheduled_switchover['at']}. A reboot of the leader cancels it."
 # Patroni may choose any of these leaders, so the answer covers them all
 for each in leaders:
     followers = forecast.followers(cluster, each, ARGUMENTS)

@@ -60,6 +60,7 @@ class Member(NamedTuple):
 class Cluster(NamedTuple):
     members: List[Member]
     settings: Any
+    scheduled_switchover: Any = None
 
     def named(self, name: Optional[str]) -> Optional[Member]:
         return next((member for member in self.members if member.name == name), None)
@@ -144,11 +145,13 @@ def _addresses(host: str) -> Set[str]:
 
 
 def _node(name: str, urls: List[str]) -> Optional[str]:
-    """The node of the inventory that has the name or an address of a member."""
-    if name in ADDRESSES:
-        return name
+    """The node of the inventory on which a member runs. Its name decides only where its addresses do not."""
     own = {address for url in urls for address in _addresses(urlsplit(url).hostname or "")}
-    return next((node for node, address in ADDRESSES.items() if own & _addresses(address)), None)
+    if name in ADDRESSES:
+        # every host has these
+        own = {address for address in own if not address.startswith(("127.", "::1"))}
+    nodes = [node for node, address in ADDRESSES.items() if own & _addresses(address)]
+    return name if name in (nodes or ADDRESSES) else next(iter(nodes), None)
 
 
 def _member(listed: Any) -> Member:
@@ -166,7 +169,8 @@ def read() -> Cluster:
     if local.has_only_etcd():
         raise Unknown("This host has only etcd.")
     local.require_configuration()
-    return Cluster(_each(_member, local.fetch(local.URL + "/cluster")["members"]), local.fetch(local.URL + "/config"))
+    listed = local.fetch(local.URL + "/cluster")
+    return Cluster(_each(_member, listed["members"]), local.fetch(local.URL + "/config"), listed.get("scheduled_switchover"))
 
 
 def look() -> Optional[Cluster]:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Starts PostgreSQL on the former leader, then on the replicas, and ends the pause of the shutdown.
 # uses: members.py
-from typing import Any
+from typing import Any, List
 
 import local
 import members
@@ -32,6 +32,13 @@ def restore_leader(name: str) -> None:
         finish(FAILED, f"The former leader {name} does not lead, so the cluster stays paused. {answer}")
 
 
+def stopped(now: members.Cluster, names: List[str]) -> List[str]:
+    """Those that ran before and do not now. Patroni forgets a member that is off, which may be on a skipped node."""
+    listed = [member.name for member in now.members if member.name in names and member.node not in SKIPPED and not member.runs()]
+    unlisted_nodes = set(EXPECTED) - {member.node for member in now.members} - set(local.ETCD_ONLY)
+    return listed + [name for name in names if not now.named(name) and name not in SKIPPED and unlisted_nodes]
+
+
 def remove_record(**settings: Any) -> None:
     local.change_settings({members.RECORD: None, **settings})
     if not eventually(members.holds(lambda now: members.RECORD not in now.settings), 30):
@@ -50,10 +57,13 @@ if not record:
 
 if record["leader"] and not cluster.leader():
     restore_leader(record["leader"])
-for name in record["ran"]:
-    if name != record["leader"] and name not in SKIPPED:
-        start(name)
+replicas = [name for name in record["ran"] if name != record["leader"]]
+answers = {name: start(name) for name in stopped(cluster, replicas)}
 if record["paused"]:
+    # Nothing else would start them during the operator's pause, and a retry needs the record.
+    eventually(members.holds(lambda now: not stopped(now, replicas)), 30)
+    for name in stopped(members.read(), replicas):
+        finish(FAILED, f"PostgreSQL does not run on {name}, as it did before the shutdown. {answers.get(name, '')}")
     remove_record()
     done("Started PostgreSQL. The operator's pause stays.")
 remove_record(pause=None)

@@ -64,6 +64,14 @@ class MayStop(Replay):
         self.edit("crm_mon", '"Unpromoted"', '"Slave"')
         self.check("may-stop clover", CRITICAL, "ledger has no primary")
 
+    def test_a_refusal_for_the_quorum_names_the_node_to_start(self):
+        self.given("one-off.may-stop")
+        self.assertEqual(self.check("may-stop daisy", CRITICAL, "advice: Start"), ["thyme is offline"])
+
+    def test_a_namesake_in_another_domain_is_not_taken_for_a_member(self):
+        self.given("whole.may-stop")
+        self.check("may-stop clover.west", UNKNOWN, "no node clover.west", NODES="clover 10.77.0.11\nclover.west 10.78.0.11")
+
     def test_votes_of_long_node_ids_count(self):
         self.given("one-off.may-stop")
         self.assertRegex(self.calls_of(QUORUM)[0]["out"], r"\n\d{10} ")

@@ -129,9 +129,25 @@ class Open(Replay):
             self.check("open", UNKNOWN, "stays paused", on="pear")
             self.assertEqual(self.changes, [])
 
-    def test_a_standby_leader_is_given_its_lock(self):
+    def given_the_operators_pause(self, *able_to_start):
+        def restart():
+            name = self.changes[-1][1]
+            if name in able_to_start:
+                self.answers[f"{name} patroni"] = recorded("standby")[f"{name} patroni"]
+
         self.given("standby-closed")
-        self.effects = {"restart": lambda: self.start_apple("standby"), "failover": lambda: self.listed("apple").update(role="standby_leader")}
+        self.effects = {"restart": restart, "failover": lambda: self.listed("apple").update(role="standby_leader")}
+
+    def test_the_record_stays_until_each_replica_runs_or_is_skipped(self):
+        self.given_the_operators_pause("apple", "pear")
+        self.check("open", UNKNOWN, "does not run on plum")
+        self.assertIn("quiesce", self.settings)
+
+        self.check("open", OK, SKIPPED="plum")
+        self.assertNotIn("quiesce", self.settings)
+
+    def test_a_standby_leader_is_given_its_lock(self):
+        self.given_the_operators_pause("apple", "pear", "plum")
         self.check("open", OK)
         self.assertEqual(self.changes[:3], [("restart", "apple"), ("failover", {"candidate": "apple"}), ("restart", "pear")])
 

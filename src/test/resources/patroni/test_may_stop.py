@@ -17,6 +17,18 @@ class MayStop(Replay):
         self.check("may-stop plum", OK)
         self.check("may-stop pear", CRITICAL, "no quorum")
 
+    def test_a_vote_belongs_to_the_host_with_its_address_whatever_its_name(self):
+        self.given("plain")
+        for member in self.answers["list"][1]["members"]:
+            member["name"] = {"pear": "plum", "plum": "pear"}.get(member["name"], member["name"])
+        self.unplug("plum")
+        self.check("may-stop pear", CRITICAL, "no quorum")
+
+    def test_a_scheduled_switchover_is_a_warning(self):
+        self.given("plain")
+        self.answers["cluster"][1]["scheduled_switchover"] = {"at": "2099-01-01T00:00:00+00:00", "from": "apple"}
+        self.assertEqual(self.check("may-stop plum", WARNING, "2099"), ["a switchover is scheduled"])
+
     def test_a_pause_is_read_as_patroni_reads_it(self):
         self.given("plain", pause=True)
         self.check("may-stop plum", CRITICAL, "paused")
