@@ -8,7 +8,7 @@ public enum Limit {
     BYTES(20 * 1024 * 1024, "bytes", true),
     FILE_BYTES(5 * 1024 * 1024, "bytes in one diagram or form", false),
     SCRIPT_BYTES(256 * 1024, "bytes of a script and what it uses", false),
-    SCRIPT_FILES(20, "files of a script and what it uses", false),
+    SCRIPT_FILES(40, "files of a script and what it uses", false),
     PROCESSES(200, "processes", true),
     FLOW_NODES(4_000, "tasks, events and gateways", true),
     XML_NODES(250_000, "XML elements and attributes", true),
