@@ -63,10 +63,9 @@ def send(*queries: Command, after: Sequence[Command] = ()) -> List[Answer]:
     return answers
 
 
-def send_if_connected(*commands: Command) -> None:
-    """Sends commands whose answers decide nothing, unless that would start a `ceph` for each."""
-    if _way:
-        _by_session(_way[0], commands)
+def send_if_connected(*commands: Command) -> Optional[List[Answer]]:
+    """Sends nothing if that would start a `ceph` for each command."""
+    return _by_session(_way[0], commands) if _way else None
 
 
 def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:

@@ -1,18 +1,16 @@
 #!/usr/bin/env python3
 # Checks whether somebody has set an OSD flag or taken a file system down.
-# uses: cluster.py maintenance.py plugin.py record.py
+# uses: cluster.py filesystems.py maintenance.py osd_flags.py plugin.py record.py undo.py
 # Arguments: [--only=noout|cephfs|others]. The first two are OK once that change by Quiesce is undone, whoever undid it.
-from typing import Callable, Dict, List, NamedTuple, Sequence, Tuple
+from typing import Callable, Dict, Iterator, List, NamedTuple, Sequence, Tuple
 
+import filesystems
 import maintenance
+import osd_flags
 import record
+import undo
 from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, STATUS, Cluster, read
 from plugin import CRITICAL, OK, WARNING, Failure, Result, check, listed, verb
-
-OSD_FLAGS = ("noout", "noin", "noup", "nodown")
-# What keeps a restart or a reboot from ending.
-CONSEQUENCES = {"noup": " Under noup, an OSD that has stopped does not come back.",
-                "norecover": " Under norecover, PGs do not get clean after an OSD has stopped."}
 
 
 class Setting(NamedTuple):
@@ -21,6 +19,8 @@ class Setting(NamedTuple):
     remedy: str = ""
     node: str = ""
     flag: str = ""
+    consequence: str = ""
+    is_note_on_battery: bool = False
 
 
 PARTS: Dict[str, Tuple[Callable[[Setting], bool], str]] = {
@@ -34,25 +34,37 @@ def own_noout(host: str) -> str:
     return f"noout is set on {host}"
 
 
+def of_flags(cluster: Cluster) -> Iterator[Setting]:
+    """The record knows the host of an OSD that has been destroyed since. Ceph may not."""
+    before, placement = record.of(cluster), cluster.placement()
+    stopped = {osd: host for host, osds in before.hosts.items() for osd in osds}
+    destroyed = cluster.destroyed()
+    for flag in osd_flags.find(cluster):
+        if flag.name == "noout" and flag.owner in stopped:
+            host = stopped[flag.owner]
+            yield Setting(own_noout(host), f"ceph-start-host {host}", host, flag.name)
+        else:
+            node = cluster.inventory.node(placement.get(flag.owner, flag.owner))
+            yield Setting(flag.fact(), "ceph-restart" if before.noout and flag == osd_flags.Flag("noout") else "",
+                          node.name if node else "", flag.name, osd_flags.CONSEQUENCES.get(flag.name, ""), flag.owner in destroyed)
+
+
+def of_filesystems(cluster: Cluster) -> Iterator[Setting]:
+    ours = undo.recorded(cluster, [])
+    for name in cluster.filesystems_down():
+        if name in filesystems.offline(cluster):
+            yield Setting(f"CephFS {name} is down", "ceph-restart" if name in ours.filesystems else "")
+        else:
+            yield Setting(f"CephFS {name} is not joinable", consequence="Once its MDS stops, it stays down until it is made joinable.")
+    for name in ours.unfollowed:
+        yield Setting(f"standby-replay of CephFS {name} is off", "ceph-restart", is_note_on_battery=True)
+    for name in filesystems.having(cluster, filesystems.REFUSE_CLIENT_SESSION):
+        yield Setting(f"CephFS {name} has refuse_client_session", consequence="A client that stops cannot mount it again.",
+                      is_note_on_battery=True)
+
+
 def settings(cluster: Cluster) -> List[Setting]:
-    before = record.of(cluster)
-    flags = {"pause" if flag.startswith("pause") else flag
-             for flag in cluster[OSDS]["flags_set"] if flag.startswith(("no", "pause"))}
-    found = [Setting(f"{flag} is set", "ceph-restart" if flag == "noout" and before.noout else "", flag=flag)
-             for flag in sorted(flags)]
-    for group in ("crush_node_flags", "device_class_flags"):
-        for name, own in cluster[OSDS][group].items():
-            node = cluster.inventory.node(name)
-            found += [Setting(f"{flag} is set on {name}", "", node.name if node else "", flag) for flag in own]
-    for flag in OSD_FLAGS:
-        flagged = [name for name, osd in cluster.osds().items() if flag in osd["state"]]
-        for host, osds in cluster.by_node(flagged).items():
-            ours = [osd for osd in osds if flag == "noout" and osd in before.hosts.get(host, ())]
-            if ours:
-                found.append(Setting(own_noout(host), f"ceph-start-host {host}", host, flag))
-            found += [Setting(f"{flag} is set on {osd}", "", host, flag) for osd in osds if osd not in ours]
-    return found + [Setting(f"CephFS {name} is down", "ceph-restart" if name in before.filesystems else "")
-                    for name in cluster.filesystems_down()]
+    return list(dict.fromkeys([*of_flags(cluster), *of_filesystems(cluster)]))
 
 
 def advice(found: Sequence[Setting]) -> str:
@@ -71,12 +83,13 @@ def decide(cluster: Cluster, part: str = "") -> Result:
     found = list(filter(belongs, settings(cluster)))
     if not found:
         return Result(OK, all_clear)
-    flags = sorted({setting.flag for setting in found})
-    return Result(CRITICAL if "pause" in flags else WARNING,
-                  listed(setting.fact for setting in found) + "." + "".join(CONSEQUENCES.get(flag, "") for flag in flags),
+    consequences = dict.fromkeys(setting.consequence for setting in found if setting.consequence)
+    return Result(CRITICAL if any(setting.flag == "pause" for setting in found) else WARNING,
+                  " ".join([listed(setting.fact for setting in found) + ".", *consequences]),
                   [(setting.fact, "by Quiesce" if setting.remedy else "") for setting in found],
                   sorted({(setting.node, setting.flag) for setting in found if setting.node}),
-                  next((setting.remedy for setting in found if setting.remedy), ""), advice(found))
+                  next((setting.remedy for setting in found if setting.remedy), ""), advice(found),
+                  all(setting.is_note_on_battery for setting in found))
 
 
 def main(arguments: List[str]) -> Result:

@@ -13,7 +13,8 @@ def decide(found: Sequence[clients.Client]) -> Result:
     if not found:
         return Result(OK, "No client is left.")
     return Result(CRITICAL, clients.summary(found, "still"), [client.item() for client in found],
-                  advice="Stop these clients. One that was killed stays listed for about a minute.")
+                  advice="Stop these clients. A killed one stays listed: for about a minute with RBD, "
+                         "and for five minutes with CephFS (session_autoclose).")
 
 
 def main(_: List[str]) -> Result:

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # Checks that the OSDs that were up before are up again.
-# uses: cluster.py plugin.py record.py
+# uses: cluster.py osd_flags.py plugin.py record.py
 # Arguments: [HOST...], to wait for these hosts' OSDs only.
 from typing import List, Sequence
 
+import osd_flags
 import record
 from cluster import HOSTS, OSDS, RECORD, Cluster, read, silent
 from plugin import CRITICAL, OK, Result, check, listed, verb
@@ -22,7 +23,7 @@ def expected(cluster: Cluster, hosts: Sequence[str]) -> List[str]:
         dead = {name for name in own if not osds[name]["up"] and not osds[name]["in"]}
     else:
         dead = set()
-    dead |= cluster.daemons_on(cluster.inventory.skipped)
+    dead |= cluster.daemons_on(cluster.inventory.skipped).union(cluster.destroyed())
     return [name for name in own if name not in dead]
 
 
@@ -34,13 +35,20 @@ def doubtful(cluster: Cluster, hosts: Sequence[str]) -> List[str]:
     return [own[0] for own in cluster.by_node(old).values()][:MAX_PINGED]
 
 
+def barred(cluster: Cluster, osds: Sequence[str]) -> str:
+    flags = osd_flags.covering(cluster, "noup", set(osds))
+    return f" {listed(flag.fact() for flag in flags)}, so waiting does not help." if flags else ""
+
+
 def decide(cluster: Cluster, hosts: Sequence[str]) -> Result:
     wanted, down = expected(cluster, hosts), cluster.osds_down()
     left = [name for name in wanted if name in down]
     if left:
-        return Result(CRITICAL, f"{listed(left)} {verb(len(left))} not up yet.", cluster.located(left, "down"))
+        return Result(CRITICAL, f"{listed(left)} {verb(len(left))} not up yet.{barred(cluster, left)}", cluster.located(left, "down"))
+    destroyed = cluster.destroyed()
+    dead = [f"{name} (destroyed)" for name in destroyed] + [name for name in down if name not in destroyed]
     return Result(OK, f"{len(wanted)} {verb(len(wanted), 'OSD is', 'OSDs are')} up."
-                  + (f" The run does not wait for {listed(down)}." if down else ""))
+                  + (f" The run does not wait for {listed(dead)}." if dead else ""))
 
 
 def main(hosts: List[str]) -> Result:
@@ -48,7 +56,7 @@ def main(hosts: List[str]) -> Result:
     result = decide(cluster, hosts)
     left = silent(doubtful(cluster, hosts)) if result.status == OK else {}
     if left:
-        return Result(CRITICAL, f"{listed(left)} did not answer.", cluster.located(list(left), "silent", left))
+        return Result(CRITICAL, f"{listed(left)} did not answer.{barred(cluster, list(left))}", cluster.located(list(left), "silent", left))
     return result
 
 

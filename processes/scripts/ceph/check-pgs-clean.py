@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # Checks that all PGs are active+clean, and none is inconsistent.
-# uses: cluster.py plugin.py record.py
+# uses: causes.py cluster.py plugin.py record.py
 import os
 
+import causes
 import record
 from cluster import OSDS, RECORD, STATUS, Cluster, is_active, read
 from plugin import CRITICAL, OK, Result, check, verb
@@ -25,4 +26,4 @@ def decide(cluster: Cluster, goes_on: bool = False) -> Result:
 
 
 if __name__ == "__main__":
-    check(lambda _: decide(read(STATUS, OSDS, RECORD), "QUIESCE_GO_ON" in os.environ))
+    check(lambda _: causes.explained(decide(read(STATUS, OSDS, RECORD), "QUIESCE_GO_ON" in os.environ)))

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 # Checks that the PGs are clean by fresh reports, the host's other daemons are back, and the health has settled.
-# uses: cephcli.py check-pgs-back.py cluster.py plugin.py services.py
+# uses: causes.py cephcli.py check-pgs-back.py cluster.py plugin.py services.py
 # Arguments: BEFORE HOST..., where BEFORE is what prepare-reboot.py printed.
 from importlib import import_module
 from typing import List
 
+import causes
 import services
 from cephcli import in_turn
 from cluster import HOSTS, STATUS, read
@@ -17,7 +18,7 @@ def main(arguments: List[str]) -> Result:
     if len(arguments) < 2:
         raise Failure("Expected what prepare-reboot.py printed, and at least one host.")
     before, *hosts = arguments
-    return in_turn(lambda: pgs.main([]), lambda: services.compare(read(STATUS, HOSTS), hosts, before))
+    return causes.explained(in_turn(lambda: pgs.main([]), lambda: services.compare(read(STATUS, HOSTS), hosts, before)))
 
 
 if __name__ == "__main__":

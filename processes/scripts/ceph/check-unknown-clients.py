@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
 # Checks for clients that no application of the inventory accounts for.
-# uses: clients.py cluster.py inventory.py plugin.py record.py
+# uses: clients.py cluster.py inventory.py osd_flags.py plugin.py record.py
+import os
 from typing import List, Sequence
 
 import clients
+import osd_flags
 import record
 from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, read
 from inventory import Inventory
-from plugin import OK, WARNING, Result, check, listed
+from plugin import CRITICAL, OK, WARNING, Result, check, listed
 
 
 def decide(found: Sequence[clients.Client], inventory: Inventory) -> Result:
@@ -25,7 +27,12 @@ def decide(found: Sequence[clients.Client], inventory: Inventory) -> Result:
 
 def main(_: List[str]) -> Result:
     cluster = read(OSDS, HOSTS, FILESYSTEMS, RECORD)
-    return decide([] if record.is_past_clients(cluster) else clients.look(cluster), cluster.inventory)
+    found = [] if record.is_past_clients(cluster) else clients.look(cluster)
+    # On battery, the power cut would take their buffered writes too.
+    if found and osd_flags.find(cluster, "pause") and "QUIESCE_ON_BATTERY" not in os.environ:
+        return Result(CRITICAL, "pause is set, so clients would stop without flushing their writes. " + clients.summary(found),
+                      [client.item() for client in found], advice="The shutdown does not need the flag. Run: ceph osd unset pause")
+    return decide(found, cluster.inventory)
 
 
 if __name__ == "__main__":

@@ -3,10 +3,10 @@
 import json
 import re
 import time
-from typing import Any, Dict, Iterable, List, NamedTuple, Sequence, Tuple
+from typing import Any, Dict, Iterable, List, NamedTuple, Sequence, Set, Tuple
 
 from cephcli import ceph, parsed, send
-from cluster import OSDS, Cluster
+from cluster import OSDS, PING_SECONDS, STATUS, Cluster
 from inventory import Inventory
 from plugin import Failure, run
 
@@ -59,10 +59,19 @@ def of_watchers(watchers: Iterable[Any], images: Images) -> List[Client]:
     return found
 
 
-def of_sessions(filesystem: str, sessions: Iterable[Any], managers: Sequence[str]) -> List[Client]:
-    """The managers mount each file system themselves."""
+def of_sessions(filesystem: str, sessions: Iterable[Any], managers: Set[int]) -> List[Client]:
     return [Client(ip(session["inst"].split()[1]), f"CephFS {filesystem}", f"has CephFS {filesystem} mounted")
-            for session in sessions if f"mgr.{session['client_metadata'].get('entity_id')}" not in managers]
+            for session in sessions if session["id"] not in managers]
+
+
+def manager_gids(cluster: Cluster) -> Set[int]:
+    """The managers mount each file system themselves. An MDS shows mgr.a and client.a under the same name, but the
+    monitors know the key behind each gid. If one does not answer, its sessions count as clients.
+    """
+    cluster.load(STATUS)
+    commands = [ceph("tell", monitor, "sessions", timeout_seconds=PING_SECONDS) for monitor in cluster.quorum()]
+    return {session["global_id"] for command, answer in zip(commands, send(*commands)) if answer.code == 0
+            for session in parsed(command, answer) if session["entity_name"].startswith("mgr.")}
 
 
 def image_names(cluster: Cluster, watchers: Sequence[Any]) -> Images:
@@ -93,8 +102,10 @@ def look(cluster: Cluster) -> List[Client]:
     watchers = parse_watchers(watched.text("ceph tell osd.* dump_watchers", (0, ENXIO)),
                               [name for name, osd in cluster.osds().items() if osd["up"]])
     found = of_watchers(watchers, image_names(cluster, watchers))
-    for (name, _, _), command, answer in zip(ranks, commands, answers):
-        found += of_sessions(name, parsed(command, answer), list(cluster.placement()))
+    sessions = [parsed(command, answer) for command, answer in zip(commands, answers)]
+    managers = manager_gids(cluster) if any(sessions) else set()
+    for (name, _, _), own in zip(ranks, sessions):
+        found += of_sessions(name, own, managers)
     hosts = {address: host_name(address, cluster.inventory) for address in {client.host for client in found}}
     return sorted({client._replace(host=hosts[client.host]) for client in found})
 

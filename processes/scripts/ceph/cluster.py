@@ -7,7 +7,7 @@ from cephcli import Command, ceph, parsed, send, send_if_connected, title
 from plugin import Failure, last_line, listed
 
 STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS = "status", "node ls", "osd dump", "mgr dump", "fs dump"
-PGS, RECORD = "pg dump pgs", "config-key dump quiesce/"
+PGS, RECORD, TREE, MONITORS = "pg dump pgs", "config-key dump quiesce/", "osd tree", "mon dump"
 GATEWAYS = {"rgw": "object gateway", "rgw-nfs": "NFS gateway", "tcmu-runner": "iSCSI gateway"}
 NOT_JOINABLE = 1
 PING_SECONDS = 10
@@ -24,6 +24,12 @@ class Cluster:
 
     def __getitem__(self, query: str) -> Any:
         return self.answers[query]
+
+    def load(self, query: str) -> Any:
+        """Returns an answer that only some clusters need, and asks for it the first time."""
+        if query not in self.answers:
+            self.answers = {**self.answers, **read(query).answers}
+        return self[query]
 
     def placement(self) -> Dict[str, str]:
         """Returns the host of each daemon. Ceph forgets a manager or an MDS that has stopped."""
@@ -86,19 +92,31 @@ class Cluster:
         """Returns a check's nodes, such as ("ce-4", "osd.3 and osd.4 down")."""
         return [(node, f"{listed(own)} {state}") for node, own in self.by_node(daemons).items()]
 
-    def osds(self) -> Dict[str, Any]:
+    def all_osds(self) -> Dict[str, Any]:
+        """A destroyed OSD keeps its id and its flags for the disk that replaces it."""
         if self._osds is None:
-            self._osds = {f"osd.{osd['osd']}": osd for osd in self[OSDS]["osds"] if "destroyed" not in osd["state"]}
+            self._osds = {f"osd.{osd['osd']}": osd for osd in self[OSDS]["osds"]}
         return self._osds
+
+    def destroyed(self) -> List[str]:
+        return [name for name, osd in self.all_osds().items() if "destroyed" in osd["state"]]
+
+    def osds(self) -> Dict[str, Any]:
+        """Leaves out a destroyed OSD once it is out, because no PG misses it then."""
+        return {name: osd for name, osd in self.all_osds().items() if osd["in"] or "destroyed" not in osd["state"]}
 
     def osds_down(self) -> List[str]:
         return [name for name, osd in self.osds().items() if not osd["up"]]
+
+    def osds_missing(self) -> List[str]:
+        """Returns those that are down and in. Their PGs stay undersized."""
+        return [name for name, osd in self.osds().items() if osd["in"] and not osd["up"]]
 
     def has_noout(self, osd: Optional[str] = None) -> bool:
         """Tells whether the flag is set on this very OSD, or else for the whole cluster."""
         if osd is None:
             return "noout" in self[OSDS]["flags_set"]
-        return osd in self.osds() and "noout" in self.osds()[osd]["state"]
+        return osd in self.all_osds() and "noout" in self.all_osds()[osd]["state"]
 
     def quorum(self) -> List[str]:
         return [f"mon.{name}" for name in self[STATUS]["quorum_names"]]
@@ -152,6 +170,11 @@ def hasten_reports(cluster: Cluster) -> None:
     up = [name for name, osd in cluster.osds().items() if osd["up"]]
     if len(up) <= MAX_HASTENED:
         send_if_connected(*[ceph("tell", osd, "flush_pg_stats", timeout_seconds=PING_SECONDS) for osd in up])
+
+
+def osds_under(items: Mapping[int, Any], number: int) -> List[int]:
+    """`items` are the nodes of `osd tree`, by id."""
+    return [number] if number >= 0 else [osd for child in items[number]["children"] for osd in osds_under(items, child)]
 
 
 def is_active(states: Set[str]) -> bool:

@@ -3,18 +3,20 @@
 # uses: cluster.py
 from typing import Any, Dict, Iterable, List, NamedTuple, Set
 
-from cluster import OSDS, PGS, Cluster, read
+from cluster import OSDS, PGS, TREE, Cluster, osds_under
 
-BRIEF_PGS, TREE = "pg dump pgs_brief", "osd tree"
+BRIEF_PGS = "pg dump pgs_brief"
+ERASURE_CODED = 3
 NO_ITEM = 2147483647
 PEERING = {"peering", "activating"}
 
 
 class Shortage(NamedTuple):
-    """The ids of the PGs that would not serve clients, by reason."""
+    """The ids of the PGs that would not serve clients, by reason, and of those that would serve without redundancy."""
     copies: List[str]
     sites: List[str]
     unknown: List[str]
+    unprotected: List[str]
 
 
 def is_stretched(pool: Any) -> bool:
@@ -23,10 +25,22 @@ def is_stretched(pool: Any) -> bool:
 
 def with_pgs(cluster: Cluster) -> Cluster:
     """Adds what count() needs. The full list of PGs loads the manager, and only a degraded PG requires it."""
-    answers = dict(read(BRIEF_PGS, *([TREE] if any(map(is_stretched, cluster[OSDS]["pools"])) else [])).answers)
-    if any("degraded" in pg["state"] for pg in answers[BRIEF_PGS].get("pg_stats", [])):
-        answers.update(read(PGS).answers)
-    return Cluster({**cluster.answers, **answers}, cluster.inventory)
+    if any("degraded" in pg["state"] for pg in cluster.load(BRIEF_PGS).get("pg_stats", [])):
+        cluster.load(PGS)
+    return cluster
+
+
+def pools_of(cluster: Cluster, pgids: Iterable[str]) -> Dict[str, Any]:
+    """Returns the pools of these PGs, each under a title such as "pool vms"."""
+    numbers = {pgid.partition(".")[0] for pgid in pgids}
+    return {f"pool {pool['pool_name']}": pool for pool in cluster[OSDS]["pools"] if str(pool["pool"]) in numbers}
+
+
+def needed(cluster: Cluster, pool: Any) -> int:
+    """Returns how many copies or shards it takes to read an object. A PG needs more to be redundant."""
+    if pool["type"] != ERASURE_CODED:
+        return 1
+    return int(cluster[OSDS]["erasure_code_profiles"].get(pool["erasure_code_profile"], {}).get("k", pool["min_size"]))
 
 
 def holders(pg: Any) -> Set[int]:
@@ -41,11 +55,7 @@ def holders(pg: Any) -> Set[int]:
 def sites(tree: Any, type_id: int) -> Dict[int, int]:
     """Returns for each OSD the CRUSH bucket of this type that it is in."""
     items = {item["id"]: item for item in tree["nodes"]}
-
-    def osds_under(number: int) -> Iterable[int]:
-        return [number] if number >= 0 else [osd for child in items[number]["children"] for osd in osds_under(child)]
-
-    return {osd: number for number, item in items.items() if item["type_id"] == type_id for osd in osds_under(number)}
+    return {osd: number for number, item in items.items() if item["type_id"] == type_id for osd in osds_under(items, number)}
 
 
 def can_peer(pool: Any, site_of: Dict[int, int], osds: Set[int]) -> bool:
@@ -60,11 +70,11 @@ def count(cluster: Cluster, going: Set[int]) -> Shortage:
     up = {osd["osd"] for osd in cluster[OSDS]["osds"] if osd["up"]}
     pools = {str(pool["pool"]): pool for pool in cluster[OSDS]["pools"]}
     barriers = {pool["peering_crush_bucket_barrier"] for pool in pools.values() if is_stretched(pool)}
-    site_of = {barrier: sites(cluster[TREE], barrier) for barrier in barriers}
+    site_of = {barrier: sites(cluster.load(TREE), barrier) for barrier in barriers}
     # OSDs that have just stopped make their PGs peer for a moment.
     working = {"active"} | (PEERING if going - up else set())
     pgs = cluster[PGS if PGS in cluster.answers else BRIEF_PGS].get("pg_stats", [])
-    found = Shortage([], [], [])
+    found = Shortage([], [], [], [])
     for pg in pgs:
         state, pool = set(pg["state"].split("+")), pools.get(pg["pgid"].partition(".")[0])
         left = (holders(pg) & up) - going
@@ -76,6 +86,8 @@ def count(cluster: Cluster, going: Set[int]) -> Shortage:
             found.sites.append(pg["pgid"])
         elif not state & working:
             found.copies.append(pg["pgid"])
+        elif len(left) <= needed(cluster, pool) < pool["size"]:
+            found.unprotected.append(pg["pgid"])
     reported = {pg["pgid"].partition(".")[0] for pg in pgs}
     found.unknown.extend(f"{number}.*" for number in pools if number not in reported)
     return found

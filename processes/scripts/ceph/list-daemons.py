@@ -5,16 +5,20 @@
 from typing import Sequence
 
 import record
-from cluster import RECORD, read
+from cluster import OSDS, RECORD, read
 from plugin import command
 
 
-def decide(before: record.Record, hosts: Sequence[str]) -> str:
-    if not before.covers(hosts):
-        return "*"
-    down = [daemon for daemon in before.down if daemon.startswith("osd.")]
-    return " ".join(["osd.*", *before.ran] + (["except", *down] if down else []))
+def decide(before: record.Record, hosts: Sequence[str], destroyed: Sequence[str] = ()) -> str:
+    known = before.covers(hosts)
+    down = sorted({daemon for daemon in before.down if known and daemon.startswith("osd.")}.union(destroyed))
+    return " ".join((["osd.*", *before.ran] if known else ["*"]) + (["except", *down] if down else []))
+
+
+def main(hosts: Sequence[str]) -> str:
+    cluster = read(OSDS, RECORD)
+    return decide(record.of(cluster), hosts, cluster.destroyed())
 
 
 if __name__ == "__main__":
-    command(lambda hosts: decide(record.of(read(RECORD)), hosts))
+    command(main)

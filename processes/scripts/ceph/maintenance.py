@@ -2,7 +2,7 @@
 # uses: cluster.py inventory.py plugin.py
 from typing import List, Optional, Sequence
 
-from cluster import STATUS, Cluster, read
+from cluster import STATUS, Cluster
 from inventory import same_host
 from plugin import CRITICAL, Failure, Result, listed, verb
 
@@ -15,9 +15,7 @@ def hosts(cluster: Cluster) -> List[str]:
     """Returns them as cephadm spells them. Only `health detail` has the names, so it is asked if there are any."""
     if STATUS in cluster.answers and CODE not in cluster[STATUS]["health"]["checks"]:
         return []
-    if HEALTH not in cluster.answers:
-        cluster.answers = {**cluster.answers, **read(HEALTH).answers}
-    check = cluster[HEALTH]["checks"].get(CODE, {"detail": []})
+    check = cluster.load(HEALTH)["checks"].get(CODE, {"detail": []})
     lines = [each["message"] for each in check["detail"]]
     if not all(line.endswith(ENDING) for line in lines):
         raise Failure(f"Expected 'HOST{ENDING}' in the details of {CODE}, but got: {listed(lines)}.")

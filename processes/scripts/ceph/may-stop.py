@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # Checks that the cluster can spare the host, and warns of other daemons that are down, of health problems and of flags.
-# uses: cephcli.py check-data.py check-flags.py check-health.py check-pgs-back.py cluster.py going.py
+# uses: cephcli.py check-data.py check-flags.py check-health.py check-pgs-back.py cluster.py copies.py going.py
 # uses: maintenance.py plugin.py record.py services.py spare.py
 # Arguments: NODE... They may still run, or be drained or down already: the check is about the hosts that remain.
 import copy
@@ -9,6 +9,7 @@ import time
 from importlib import import_module
 from typing import List, Optional, Sequence
 
+import copies
 import going
 import maintenance
 import record
@@ -34,7 +35,7 @@ def is_settling(cluster: Cluster, now: float) -> bool:
 
 def has_left(cluster: Cluster, hosts: Sequence[str]) -> bool:
     """Tells whether these hosts are out of service, or on their way. A dead disk that is marked out does not count."""
-    down = cluster.monitors_down() + [osd for osd in cluster.osds_down() if cluster.osds()[osd]["in"]]
+    down = cluster.monitors_down() + cluster.osds_missing()
     prepared = [host for host, osds in record.of(cluster).hosts.items() if not osds or any(map(cluster.has_noout, osds))]
     return bool(cluster.daemons_on(hosts).intersection(down) or set(hosts).intersection(prepared))
 
@@ -44,7 +45,7 @@ def discounted(cluster: Cluster, hosts: Sequence[str]) -> Cluster:
     view = Cluster({**cluster.answers, STATUS: copy.deepcopy(cluster[STATUS]), OSDS: copy.deepcopy(cluster[OSDS])},
                    cluster.inventory)
     for osd in (osd for host in hosts for osd in record.of(cluster).hosts.get(host, ()) if cluster.has_noout(osd)):
-        view.osds()[osd]["state"].remove("noout")
+        view.all_osds()[osd]["state"].remove("noout")
     passing = services.PASSING if has_left(cluster, hosts) else ()
     view[STATUS]["health"]["checks"] = {code: each for code, each in cluster[STATUS]["health"]["checks"].items()
                                         if code not in passing and not BUCKET_DOWN.fullmatch(code)}
@@ -58,7 +59,7 @@ def others_down(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
     if not down:
         return None
     remedy = record.remedy(cluster, monitors + data.startable(cluster, osds), hosts)
-    return Result(WARNING, f"{listed(down)} {verb(len(down))} down.", cluster.located(down, "down"),
+    return Result(WARNING, f"{listed(down)} {verb(len(down))} down.", data.objects(cluster, down),
                   cluster.cells(down, "down"), remedy, f"Start {verb(len(down), 'it', 'them')} first." if remedy else "")
 
 
@@ -83,10 +84,21 @@ def without_mds(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
                   advice="Start an MDS on another host.")
 
 
+def unprotected(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    own = set(map(int, spare.ids(cluster.daemons_on(hosts), "osd")))
+    pools = copies.pools_of(cluster, copies.count(copies.with_pgs(cluster), own).unprotected) if own else {}
+    if not pools:
+        return None
+    return Result(WARNING, f"Without {listed(hosts)}, {listed(pools)} {verb(len(pools), 'has', 'have')} no redundancy: "
+                           "if one more disk fails, the writes since the stop are lost.",
+                  [(f"{title} without redundancy", f"size {pool['size']}, min_size {pool['min_size']}") for title, pool in pools.items()],
+                  advice="Add a copy, or stop the pool's clients for the maintenance.")
+
+
 def warnings(cluster: Cluster, hosts: Sequence[str]) -> Result:
     """Each warning has objects, so that accepting one does not accept another."""
     view = discounted(cluster, hosts)
-    found = [each for each in (others_down(cluster, hosts), health.decide(view), flags.decide(view),
+    found = [each for each in (unprotected(cluster, hosts), others_down(cluster, hosts), health.decide(view), flags.decide(view),
                                unrecovered(cluster, hosts), without_mds(cluster, hosts)) if each and each.objects]
     if not found:
         return Result(OK, f"The cluster can spare {listed(hosts)}.")

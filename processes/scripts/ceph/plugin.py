@@ -27,6 +27,8 @@ class Result(NamedTuple):
     nodes: Items = ()
     remedy: str = ""
     advice: str = ""
+    # This warning does not hold up a shutdown on battery.
+    is_note_on_battery: bool = False
 
     def lines(self) -> List[str]:
         """Clients choose their own names, so no text may begin a line of its own."""
@@ -34,6 +36,7 @@ class Result(NamedTuple):
         for field, items in (("object", self.objects), ("node", self.nodes)):
             lines += [f"{field}: {name}: {detail}" if detail else f"{field}: {name}" for name, detail in items]
         lines += [f"{field}: {text}" for field, text in (("remedy", self.remedy), ("advice", self.advice)) if text]
+        lines += ["battery: note"] if self.is_note_on_battery else []
         return [" ".join(line.split()) for line in lines]
 
 

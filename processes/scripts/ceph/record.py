@@ -10,6 +10,8 @@ from plugin import Failure
 
 KEY = "quiesce/before"
 FORMAT = 1
+# The scripts of 1.2 refuse a record with these fields, so they are written only if they are needed.
+OPTIONAL = ("standby_replay", "offline")
 
 
 class Record(NamedTuple):
@@ -26,6 +28,9 @@ class Record(NamedTuple):
     filesystems: Sequence[str] = ()
     # For each stopped host, the OSDs on which Quiesce set noout.
     hosts: Mapping[str, Sequence[str]] = {}
+    # The ids of the file systems whose standby-replay Quiesce turned off, and of those that were down before.
+    standby_replay: Sequence[int] = ()
+    offline: Sequence[int] = ()
 
     def exists(self) -> bool:
         return self.shutdown or bool(self.hosts)
@@ -35,7 +40,8 @@ class Record(NamedTuple):
         return self.exists() and (self.shutdown or all(host in self.hosts for host in hosts))
 
     def text(self) -> str:
-        return json.dumps(dict(self._asdict(), format=FORMAT), separators=(",", ":"), sort_keys=True)
+        fields = {name: value for name, value in self._asdict().items() if value or name not in OPTIONAL}
+        return json.dumps(dict(fields, format=FORMAT), separators=(",", ":"), sort_keys=True)
 
     def write(self) -> Command:
         return ceph("config-key", "set", KEY, self.text()) if self.exists() else ceph("config-key", "rm", KEY)
@@ -100,13 +106,15 @@ def renewed(cluster: Cluster) -> Record:
                   down=[daemon for daemon in down if daemon not in ours or daemon in old.down],
                   ran=sorted(ran.union(old.ran if closed or stopped or hosts else ())),
                   shutdown=old.shutdown, closed=closed, noout=noout, hosts=hosts,
-                  filesystems=old.filesystems)
+                  filesystems=old.filesystems, standby_replay=old.standby_replay, offline=old.offline)
 
 
 def remedy(cluster: Cluster, down: Sequence[str], but: Sequence[str] = ()) -> str:
     """Returns the runbook that starts these daemons, leaving aside the hosts in `but` and those in maintenance mode."""
     record = of(cluster)
     but = [*but, *maintenance.nodes(cluster)]
+    destroyed = cluster.destroyed()
+    down = [daemon for daemon in down if daemon not in destroyed]
     nodes: List[str] = [node for node in cluster.by_node(down) if cluster.inventory.node(node) and node not in but]
     stopped: Optional[str] = next((node for node in nodes if node in record.hosts), None)
     if nodes and record.closed and not is_outdated(cluster):

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# Unsets the noout that Quiesce set, and brings up the file systems that it took down.
+# Unsets the noout that Quiesce set, brings up the file systems that it took down, and restores their standby-replay.
+# An MDS that reports damaged directory entries right after its start is failed over once.
 # uses: plugin.py record.py undo.py
 # Arguments: [HOST...], to restore only what the stop of these hosts changed.
 # It prints JSON. `unrecorded` names what looks like a shutdown's work but is in no record.

@@ -14,7 +14,7 @@ START_SECONDS = 60
 GRACE_SECONDS = 5
 # Who answers a command, and the names of its arguments, as in Ceph's MonCommands.h and MgrCommands.h. * takes the rest.
 COMMANDS = {"status": "mon", "node ls": "mon", "osd dump": "mon", "mgr dump": "mon", "fs dump": "mon",
-            "osd tree": "mon",
+            "osd tree": "mon", "mon dump": "mon", "pg map": "mon pgid",
             "config-key dump": "mon key", "config-key set": "mon key val", "config-key rm": "mon key",
             "osd set-group": "mon flags *who", "osd unset-group": "mon flags *who",
             "mgr fail": "mon who", "mds ok-to-stop": "mon *ids",

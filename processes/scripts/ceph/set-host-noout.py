@@ -16,9 +16,9 @@ def decide(cluster: Cluster, hosts: Sequence[str]) -> record.Record:
     before = record.renewed(cluster)
     flagged = dict(before.hosts)
     for host in hosts:
-        own = cluster.daemons_on([host])
-        flagged[host] = [osd for osd in cluster.osds()
-                         if osd in own and (osd in flagged.get(host, ()) or not cluster.has_noout(osd))]
+        own = cluster.daemons_on([host]).intersection(cluster.osds())
+        flagged[host] = [osd for osd in cluster.all_osds()
+                         if osd in flagged.get(host, ()) or (osd in own and not cluster.has_noout(osd))]
     return before._replace(hosts=flagged)
 
 

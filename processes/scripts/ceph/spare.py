@@ -1,16 +1,16 @@
 # Whether the hosts that remain keep the quorum, the PGs and the services. No consent excuses a refusal.
-# uses: cephcli.py cluster.py copies.py plugin.py record.py
+# uses: cephcli.py cluster.py copies.py filesystems.py osd_flags.py plugin.py record.py
 from typing import Any, List, Optional, Sequence, Set
 
 import copies
+import filesystems
+import osd_flags
 import record
 from cephcli import ceph, parsed, send
-from cluster import STATUS, Cluster
+from cluster import MONITORS, OSDS, STATUS, TREE, Cluster
 from plugin import CRITICAL, OK, UNKNOWN, Result, last_line, listed, verb
 
 EAGAIN, EBUSY = 11, 16
-NO_REPORT = "The manager does not know the state of all PGs yet."
-TOO_FEW_COPIES = "Wait for the recovery, or check the pools' min_size."
 
 
 def ids(daemons: Set[str], kind: str) -> List[str]:
@@ -23,6 +23,22 @@ def refusal(sentence: str, objects: Sequence[str], remedy: str, otherwise: str) 
     return Result(CRITICAL, sentence, [(name, "") for name in objects], remedy=remedy, advice=advice)
 
 
+def last_of_site(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    """In stretch mode, an OSD talks only to the monitors of its own site."""
+    mode = cluster[OSDS].get("stretch_mode", {})
+    if not mode.get("stretch_mode_enabled"):
+        return None
+    own, quorum = cluster.daemons_on(hosts), set(cluster.quorum())
+    for site in (item for item in cluster.load(TREE)["nodes"] if item["type_id"] == mode["stretch_mode_bucket"] and item["children"]):
+        local = {f"mon.{mon['name']}" for mon in cluster.load(MONITORS)["mons"]
+                 if f"{site['type']}={site['name']}" in mon["crush_location"].strip("{}").split(",")}
+        is_given_up = mode["degraded_stretch_mode"] and not local & quorum
+        if local & own and not (local & quorum) - own and not is_given_up:
+            return refusal(f"Without {listed(hosts)}, the OSDs of the site {site['name']} have no monitor.", sorted(local),
+                           record.remedy(cluster, sorted(local - quorum), hosts), "Keep one monitor of each site running.")
+    return None
+
+
 def monitors(cluster: Cluster, hosts: Sequence[str]) -> Result:
     """Counts by itself: `mon ok-to-stop` has no JSON, and approves a name that it does not know."""
     total = cluster[STATUS]["monmap"]["num_mons"]
@@ -31,17 +47,48 @@ def monitors(cluster: Cluster, hosts: Sequence[str]) -> Result:
     if not set(cluster.quorum()) <= set(cluster.placement()):
         return Result(UNKNOWN, "Ceph does not know the host of each monitor.")
     if left >= needed:
-        return Result(OK, f"Without {listed(hosts)}, {left} of {total} monitors keep quorum.")
+        return last_of_site(cluster, hosts) or Result(OK, f"Without {listed(hosts)}, {left} of {total} monitors keep quorum.")
     return refusal(f"Without {listed(hosts)}, only {left} of {total} monitors {verb(left)} left. "
                    f"Quorum needs {needed}.", sorted(own.intersection(cluster.quorum())),
                    record.remedy(cluster, cluster.monitors_down(), hosts), "Add a monitor, or shut the cluster down.")
 
 
-def inactive(cluster: Cluster, hosts: Sequence[str], count: int, reason: str, otherwise: str) -> Result:
+def way_out(cluster: Cluster, pgids: Sequence[str]) -> str:
+    rigid = [title for title, pool in copies.pools_of(cluster, pgids).items() if pool["min_size"] >= pool["size"]]
+    if rigid:
+        return (f"In {listed(rigid)}, min_size equals size, so no OSD can stop. "
+                "Raise size, lower min_size for the maintenance, or shut the whole cluster down.")
+    if all("clean" in state for state, _ in cluster.pg_states()):
+        return "Several copies would stop together. Stop fewer hosts at a time, or check the failure domain of the CRUSH rule."
+    down = cluster.osds_missing()
+    return f"Repair or mark out {listed(down)}, and wait for the recovery." if down else "Wait for the recovery."
+
+
+def inactive(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str], otherwise: str = "") -> Result:
     names = [f"osd.{each}" for each in ids(cluster.daemons_on(hosts), "osd")]
-    down = [name for name in cluster.osds_down() if cluster.osds()[name]["in"]]
-    return refusal(f"Without {listed(names)}, {count} of {cluster[STATUS]['pgmap']['num_pgs']} PGs {verb(count)} "
-                   f"inactive{reason}.", names, record.remedy(cluster, down, hosts), otherwise)
+    return refusal(f"Without {listed(names)}, {len(pgids)} of {cluster[STATUS]['pgmap']['num_pgs']} PGs would be inactive, "
+                   f"in {listed(copies.pools_of(cluster, pgids))}.", names,
+                   record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, pgids))
+
+
+def unreported(cluster: Cluster, pgids: Sequence[str]) -> Result:
+    pools = copies.pools_of(cluster, pgids)
+    return Result(UNKNOWN, f"The manager does not know the state of some PGs in {listed(pools) or 'the cluster'}.",
+                  [(title, "") for title in pools],
+                  advice="Try again in a minute. If it stays so, check that the pool's CRUSH rule matches OSDs that are up.")
+
+
+def nodown(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    """Clients keep sending to an OSD that the map has as up, and it still counts as a copy."""
+    own = cluster.daemons_on(hosts)
+    harm = f"clients would hang on the stopped OSDs of {listed(hosts)}"
+    found = osd_flags.covering(cluster, "nodown", own)
+    if not found:
+        hidden = osd_flags.hidden_by_nodown(cluster)
+        harm = f"Ceph still counts on {listed(hidden)}, which did not answer"
+        found = osd_flags.covering(cluster, "nodown", set(hidden))
+    facts = [flag.fact() for flag in found]
+    return refusal(f"{listed(facts)}, so {harm}.", facts, "", f"If nobody needs the flag, run: {found[0].unset()}") if found else None
 
 
 def counted(cluster: Cluster, hosts: Sequence[str]) -> Result:
@@ -49,12 +96,12 @@ def counted(cluster: Cluster, hosts: Sequence[str]) -> Result:
     own = ids(cluster.daemons_on(hosts), "osd")
     short = copies.count(cluster, set(map(int, own)))
     if short.copies:
-        return inactive(cluster, hosts, len(short.copies), f", such as {short.copies[0]}", TOO_FEW_COPIES)
+        return inactive(cluster, hosts, short.copies)
     if short.sites:
-        return inactive(cluster, hosts, len(short.sites), ": a stretched pool needs a copy in each site",
-                        "Stop fewer hosts of this site at a time.")
+        return inactive(cluster, hosts, short.sites,
+                        "A stretched pool needs a copy in each site. Stop fewer hosts of this site at a time.")
     if short.unknown:
-        return Result(UNKNOWN, NO_REPORT)
+        return unreported(cluster, short.unknown)
     return Result(OK, f"All PGs stay active without {listed('osd.' + each for each in own)}.")
 
 
@@ -62,9 +109,8 @@ def osds(cluster: Cluster, hosts: Sequence[str], report: Any) -> Optional[Result
     """Returns the objection in the report of `osd ok-to-stop`."""
     if report["ok_to_stop"] is True:
         return None
-    if not report["num_not_ok_pgs"]:
-        return Result(UNKNOWN, NO_REPORT)
-    return inactive(cluster, hosts, report["num_not_ok_pgs"], "", TOO_FEW_COPIES)
+    bad = sorted({*report.get("bad_already_inactive", ()), *report.get("bad_become_inactive", ())})
+    return inactive(cluster, hosts, bad) if bad else unreported(cluster, report.get("unknown_pgs", ()))
 
 
 def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result:
@@ -79,11 +125,14 @@ def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result
         last.append("manager")
     if last:
         return refusal(f"{listed(hosts)} {verb(len(hosts), 'runs', 'run')} the last {listed(last)}.", last, "",
-                       "Start another one elsewhere, or stop this one yourself if nobody needs it.")
+                       "Start a manager on another host." if "manager" in last
+                       else "Start another one elsewhere, or stop this one yourself if nobody needs it.")
     if mds_refusal:
+        broken = [f"CephFS {name}" for name, filesystem in cluster.filesystems().items()
+                  if list(cluster.ranks(name).values()).count("up:active") < len(filesystem["in"])]
         return Result(CRITICAL, f"CephFS cannot spare the MDS of {listed(hosts)}.", [("MDS", mds_refusal)],
-                      advice="Start a standby MDS elsewhere, or wait until the file system has recovered.")
-    return Result(OK, f"No last manager, MDS or gateway runs on {listed(hosts)}.")
+                      advice=f"Bring {listed(broken)} back first." if broken else "Start a standby MDS on another host.")
+    return filesystems.refusal(cluster, hosts) or Result(OK, f"No last manager, MDS or gateway runs on {listed(hosts)}.")
 
 
 def ask_osds(cluster: Cluster, hosts: Sequence[str]) -> Result:
@@ -95,11 +144,11 @@ def ask_osds(cluster: Cluster, hosts: Sequence[str]) -> Result:
         return Result(OK, f"There is no OSD on {listed(hosts)}.")
     if not cluster[STATUS]["mgrmap"]["available"]:
         return Result(UNKNOWN, "No manager is active, so Ceph cannot tell whether OSDs may stop.")
-    running = [each for each in own if cluster.osds().get(f"osd.{each}", {}).get("up")]
+    running = [each for each in own if cluster.all_osds().get(f"osd.{each}", {}).get("up")]
     # All in one question: each alone may be fine when together they are not.
     question = ceph("osd", "ok-to-stop", *running)
     objection = osds(cluster, hosts, parsed(question, send(question)[0], (0, EAGAIN, EBUSY))) if running else None
-    return objection or counted(copies.with_pgs(cluster), hosts)
+    return objection or nodown(cluster, hosts) or counted(copies.with_pgs(cluster), hosts)
 
 
 def ask_standbys(cluster: Cluster, hosts: Sequence[str]) -> Result:

@@ -1,32 +1,52 @@
 #!/usr/bin/env python3
-# Takes each CephFS down, and waits until its journal is flushed.
-# uses: cephcli.py cluster.py plugin.py record.py
+# Turns standby-replay off, takes each CephFS down, and waits until its journal is flushed.
+# uses: cephcli.py cluster.py filesystems.py osd_flags.py plugin.py record.py
 from typing import List
 
+import filesystems
+import osd_flags
 import record
 from cephcli import ceph, until
-from cluster import FILESYSTEMS, RECORD, Cluster, read
+from cluster import FILESYSTEMS, OSDS, RECORD, Cluster, read
+from filesystems import ALLOW_STANDBY_REPLAY
 from plugin import change, listed
 
 TIMEOUT_SECONDS = 540
+FOLLOWER_SECONDS = 60
+
+
+def serving(cluster: Cluster) -> List[str]:
+    return [name for name in cluster.filesystems() if name not in cluster.filesystems_down() or cluster.ranks(name)]
 
 
 def still_up(cluster: Cluster) -> str:
-    down = cluster.filesystems_down()
-    left = [name for name in cluster.filesystems() if name not in down or cluster.ranks(name)]
+    left = serving(cluster)
     return f"CephFS {listed(left)} is not down" if left else ""
 
 
+def still_followed(cluster: Cluster, names: List[str]) -> str:
+    left = [name for name in names if name in filesystems.having(cluster, ALLOW_STANDBY_REPLAY) or filesystems.followers(cluster, name)]
+    return f"CephFS {listed(left)} still has standby-replay" if left else ""
+
+
 def main(_: List[str]) -> str:
-    cluster = read(FILESYSTEMS, RECORD)
+    cluster = read(FILESYSTEMS, OSDS, RECORD)
     if not cluster.filesystems():
         return "There is no CephFS."
-    before = record.of(cluster)
-    up = [name for name in cluster.filesystems() if name not in cluster.filesystems_down()]
-    record.save(before._replace(shutdown=True, filesystems=sorted({*before.filesystems, *up})), cluster)
+    if osd_flags.find(cluster, "pause"):
+        return "CephFS stays as it is, because no MDS can flush its journal under pause. The restart will replay it."
+    before, ids = record.of(cluster), filesystems.ids(cluster)
+    up = [name for name in serving(cluster) if name not in filesystems.taken_down(cluster)]
+    followed = [name for name in filesystems.having(cluster, ALLOW_STANDBY_REPLAY) if name in up]
+    record.save(before._replace(shutdown=True, filesystems=sorted({*before.filesystems, *up}),
+                                standby_replay=sorted({*before.standby_replay, *(ids[name] for name in followed)})), cluster)
+    # The monitors of Ceph 16 can crash when a rank stops while a daemon follows it (Ceph's issue 55620).
+    if still_followed(cluster, up):
+        read(after=[ceph("fs", "set", name, "allow_standby_replay", "false") for name in followed])
+        until(lambda: still_followed(read(FILESYSTEMS), up), FOLLOWER_SECONDS)
     if still_up(read(FILESYSTEMS, after=[ceph("fs", "set", name, "down", "true") for name in up])):
         until(lambda: still_up(read(FILESYSTEMS)), TIMEOUT_SECONDS)
-    return f"CephFS {listed(cluster.filesystems())} is down."
+    return f"CephFS {listed(cluster.filesystems())} is down." + (" Standby-replay is off until the restart." if followed else "")
 
 
 if __name__ == "__main__":

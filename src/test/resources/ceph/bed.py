@@ -40,9 +40,14 @@ class Bed(cluster.Cluster):
         environment = {"QUIESCE_NODES": nodes, "QUIESCE_SKIPPED": skipped, "QUIESCE_APPLICATIONS": "ledger"}
         super().__init__({**answers, cluster.RECORD: {}}, inventory.read(environment))
 
+    def given(self, state):
+        """Takes the answers that `src/test/clusters/run ceph --record` saved in such a state."""
+        self.answers.update(json.loads(text(f"states/{state}.json")))
+        return self
+
     def osd(self, *ids, **fields):
         for each in ids:
-            self.osds()[f"osd.{each}"].update(fields)
+            self.all_osds()[f"osd.{each}"].update(fields)
         return self
 
     def dead(self, osd):

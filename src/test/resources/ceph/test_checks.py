@@ -199,7 +199,7 @@ class Clients(unittest.TestCase):
 
         self.assertEqual(len(Bed().ranks("docs")), 5)
         self.assertEqual([client.host for client in self.clients.of_sessions("docs", sessions, [])], ["10.79.0.15"])
-        self.assertEqual(self.clients.of_sessions("docs", sessions, ["mgr.stray"]), [])
+        self.assertEqual(self.clients.of_sessions("docs", sessions, {4344}), [])
 
     def test_a_client_outside_the_inventory_is_a_warning(self):
         found = [self.clients.Client(host, "vms/a", "") for host in ("clay", "10.0.0.9")]

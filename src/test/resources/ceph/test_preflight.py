@@ -11,6 +11,7 @@ class Layout(unittest.TestCase):
     def untested(self, bed, is_shutdown=False):
         result = script("check-layout").decide(bed, is_shutdown)
         self.assertEqual(result.status, WARNING if result.objects else OK)
+        self.assertTrue(all(detail for _, detail in result.objects), "each warning says what could go wrong")
         return names(result)
 
     def test_the_recorded_cluster_is_a_tested_one(self):
@@ -29,7 +30,7 @@ class Layout(unittest.TestCase):
         bed[cluster.STATUS]["mgrmap"]["modules"].append("rook")
         bed[cluster.STATUS]["servicemap"]["services"]["rbd-mirror"] = {"daemons": {"summary": ""}}
 
-        self.assertEqual(self.untested(bed), ["orchestrator rook", "service rbd-mirror", "service rgw"])
+        self.assertEqual(self.untested(bed), ["orchestrator rook", "service rbd-mirror"])
 
     def test_cephs_own_daemons_are_no_layout_although_a_reboot_puts_them_into_the_service_map(self):
         bed = Bed()
@@ -43,11 +44,11 @@ class Layout(unittest.TestCase):
 
         self.assertEqual(self.untested(bed), ["stretched pools", "cache tiering"])
 
-    def test_a_second_file_system_and_standby_replay_are_named(self):
+    def test_a_second_file_system_and_standby_replay_are_tested(self):
         bed = Bed().docs(flags=18 + 32)
         bed[cluster.FILESYSTEMS]["filesystems"].append({"mdsmap": dict(bed.filesystems()["docs"], fs_name="homes")})
 
-        self.assertEqual(self.untested(bed), ["several file systems", "standby-replay"])
+        self.assertEqual(self.untested(bed), [])
 
     def test_a_pool_whose_clients_cannot_be_listed_matters_only_to_a_shutdown(self):
         for applications in ({"mail": {}}, {}):

@@ -50,7 +50,7 @@ class Flags(unittest.TestCase):
         bed[cluster.OSDS]["crush_node_flags"]["gravel"] = ["noout"]
 
         self.assertEqual(undo.recorded(bed, []).describe(), "")
-        self.assertEqual(undo.unrecorded(bed, []), (True, [], ["docs"]))
+        self.assertEqual(undo.unrecorded(bed, []).describe(), "noout, CephFS docs down")
         self.assertEqual(undo.unrecorded(bed, ["gravel.lab.example"]).groups, ["gravel"])
 
     def test_a_host_loses_only_quiesces_flags_even_after_two_stops(self):
@@ -65,7 +65,7 @@ class Flags(unittest.TestCase):
 
         left = undo.remainder(record.of(bed), [], ["gravel"])
 
-        self.assertEqual(undo.recorded(bed, []), (True, [], []))
+        self.assertEqual(undo.recorded(bed, []).describe(), "noout")
         self.assertEqual((left.shutdown, left.hosts), (False, {"gravel": ["osd.3", "osd.4"]}))
         self.assertFalse(undo.remainder(left, ["gravel"], []).exists())
 

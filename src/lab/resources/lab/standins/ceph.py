@@ -233,7 +233,7 @@ def osd_dump(now, words):
     flags = (by_operator + "," if by_operator else "") + ALWAYS_SET
     osds = [osd_entry(now, number) for number in ceph_cluster.osds()]
     used = {name: {"rbd" if any(image.startswith(name + "/") for image in node_state.cluster()["images"]) else "mgr_devicehealth": {}} for name in node_state.cluster()["pools"].values()}
-    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, **peering(now), "cache_mode": "none", "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
+    pools = [{"pool": int(number), "pool_name": name, "type": 1, "size": 3, "min_size": ceph_cluster.MIN_SIZE, **peering(now), "cache_mode": "none", "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
     found = {"epoch": now.saved["epoch"], "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")), "pools": pools, "osds": osds,
              "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "device_class_flags": {}, "require_osd_release": VERSION["release"]}
     lines = ["epoch %d" % found["epoch"], "fsid " + found["fsid"], "flags " + flags]
@@ -276,6 +276,12 @@ def osd_ls(now, words):
 def pool_ls(now, words):
     names = list(node_state.cluster()["pools"].values())
     return "\n".join(names), names
+
+
+def pg_map(now, words):
+    _, has = now.group(words[0])
+    found = {"epoch": now.saved["epoch"], "raw_pgid": words[0], "pgid": words[0], "up": has, "acting": has}
+    return "osdmap e%d pg %s (%s) -> up %s acting %s" % (found["epoch"], words[0], words[0], compact(has), compact(has)), found
 
 
 def mon_stat(now, words):
@@ -497,14 +503,14 @@ ASKED = {
     "health": health, "status": status, "quorum_status": quorum_status, "osd stat": osd_stat, "osd dump": osd_dump, "osd tree": osd_tree, "osd ls-tree": osd_ls_tree,
     "osd ls": osd_ls, "osd pool ls": pool_ls, "mon stat": mon_stat, "mgr stat": mgr_stat, "mgr dump": mgr_dump, "node ls": node_ls,
     "fs ls": ceph_fs.fs_ls, "fs dump": ceph_fs.fs_dump, "mds stat": ceph_fs.mds_stat, "mds ok-to-stop": ceph_fs.mds_ok_to_stop, "mon ok-to-stop": mon_ok_to_stop,
-    "config-key dump": key_dump, "config-key get": key_get,
+    "config-key dump": key_dump, "config-key get": key_get, "pg map": pg_map,
 }
 CHANGES = {
     "osd set": flag(True), "osd unset": flag(False), "osd set-group": group_flag(True), "osd unset-group": group_flag(False), "osd in": mark(True), "osd out": mark(False),
     "mgr fail": mgr_fail, "fs set": ceph_fs.fs_set, "fs fail": ceph_fs.fs_fail, "config-key set": key_set, "config-key rm": key_rm,
 }
 OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump": pg_dump, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
-WITH_ARGUMENTS = {"osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "mds ok-to-stop", "config-key get", *CHANGES} - {"mgr fail"}
+WITH_ARGUMENTS = {"pg map", "osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "mds ok-to-stop", "config-key get", *CHANGES} - {"mgr fail"}
 
 
 def wait_until(condition, seconds=None):
@@ -601,8 +607,12 @@ def daemon(words):
 
 def tell(words, form):
     kind, _, name = "".join(words[:1]).partition(".")
-    if kind == "mds" and words[1:] in (["session", "ls"], ["client", "ls"]):
-        return tell_mds(name, form)
+    if kind == "mds" and words[1:] in (["session", "ls"], ["client", "ls"], ["damage", "ls"]):
+        return tell_mds(name, words[1], form)
+    if kind == "mon" and words[1:] == ["sessions"]:
+        found = ceph_clients.monitor_sessions(wait_until(lambda now: name in now.quorum()), name)
+        show(pretty(found), found, form)
+        return 0
     if kind != "osd" or words[1:] not in (["dump_watchers"], ["version"]) or (name != "*" and osd_number(name) is None):
         return fail("not pretended here: tell %s\n" % " ".join(words), 22)
     code = 0
@@ -617,13 +627,14 @@ def tell(words, form):
     return code
 
 
-def tell_mds(name, form):
+def tell_mds(name, topic, form):
     now = Ceph.look()
     if name not in ceph_fs.daemons(now):
         return fail("Error ENOENT: problem getting command descriptions from mds.%s\n" % name, 2)
     if name in ceph_fs.standbys(now):
         return fail("Error ENOSYS: \n", 38)
-    show(pretty(ceph_clients.sessions(now)), ceph_clients.sessions(now), form)
+    found = [] if topic == "damage" else ceph_clients.sessions(now)
+    show(pretty(found), found, form)
     return 0
 
 

@@ -56,11 +56,23 @@ def watch(name, each):
             "timeout": 30, "entity_addr_t": {"type": "any", "addr": address, "nonce": int(nonce)}}
 
 
-def sessions(now):
-    """Returns the sessions of a rank. The active manager has one too, under its own name."""
-    found = [(node, "files", client_on(node, 9)) for node in hosts_with(now, "cephfs-client")]
+def mounts(now):
+    """Returns the host, the user and the identity of each mount of CephFS. The active manager has one too."""
+    found = [(node, "client.files", client_on(node, 9)) for node in hosts_with(now, "cephfs-client")]
     manager = now.saved["manager"]["active"]
     if now.manager_answers():
-        found.append((manager, manager, client_on(manager, 6)))
+        found.append((manager, "mgr." + manager, client_on(manager, 6)))
+    return found
+
+
+def monitor_sessions(now, monitor):
+    """Returns those of the mounts. Each client talks to one monitor."""
+    quorum = now.quorum()
+    return [{"name": "client.%d" % each["client"], "entity_name": user, "con_type": "client", "global_id": each["client"]}
+            for _, user, each in mounts(now) if quorum[each["client"] % len(quorum)] == monitor]
+
+
+def sessions(now):
+    """Returns the sessions of a rank, which show a user without its type."""
     return [{"id": each["client"], "state": "open", "num_caps": 1, "inst": "client.%d %s" % (each["client"], each["address"]),
-             "client_metadata": {"entity_id": entity, "hostname": node_state.host_name(node), "root": "/"}} for node, entity, each in found]
+             "client_metadata": {"entity_id": user.partition(".")[2], "hostname": node_state.host_name(node), "root": "/"}} for node, user, each in mounts(now)]

@@ -1,0 +1,30 @@
+# Says what a wait for PGs is stuck on: the pools, the OSDs that are down, and the flags that hold a recovery back.
+# uses: cluster.py copies.py osd_flags.py plugin.py
+import contextlib
+
+import osd_flags
+from cluster import OSDS, STATUS, Cluster, read
+from copies import BRIEF_PGS, pools_of
+from plugin import OK, Failure, Result, listed, verb
+
+
+def decide(cluster: Cluster, result: Result) -> Result:
+    pgs = cluster.answers.get(BRIEF_PGS, {}).get("pg_stats", [])
+    pools = pools_of(cluster, [pg["pgid"] for pg in pgs if not pg["state"].startswith("active+clean") or "inconsistent" in pg["state"]])
+    down = cluster.osds_missing()
+    facts = [f"This affects {listed(pools)}."] if pools else []
+    facts += [f"{listed(down)} {verb(len(down))} down, but not marked out."] if down else []
+    flags = osd_flags.find(cluster, *osd_flags.CONSEQUENCES)
+    facts += [listed(flag.fact() for flag in flags) + "."] if flags else []
+    return result._replace(sentence=" ".join([result.sentence, *facts]))
+
+
+def explained(result: Result) -> Result:
+    """The explanation decides nothing, so a query that fails only leaves it out."""
+    if result.status != OK:
+        with contextlib.suppress(Failure):
+            cluster = read(STATUS, OSDS)
+            if cluster[STATUS]["mgrmap"]["available"]:
+                cluster.load(BRIEF_PGS)
+            return decide(cluster, result)
+    return result
