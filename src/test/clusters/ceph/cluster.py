@@ -1,17 +1,22 @@
 """basalt, granite and slate run a monitor, a manager and one OSD. gravel runs two OSDs, and clay writes to an RBD image."""
 import json
+import shlex
+import time
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
+from pathlib import Path
 from typing import Any
 
-from harness import Cluster, Host, Image, Node, Writer, wait_for
+from harness import Cluster, Host, Image, Node, Writer, units, wait_for
 
+from . import state
 from .shapes import FILES, FSID, Shape
 
-PACKAGES = ("ceph-mon", "ceph-osd", "ceph-mgr", "ceph-mds", "ceph-common", "python3-rados", "python3-rbd", "python3-cephfs")
+PACKAGES = ("ceph-mon", "ceph-osd", "ceph-mgr", "ceph-mds", "ceph-common", "python3-rados", "python3-rbd", "python3-cephfs",
+            "radosgw", "python3-boto3")
 ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 AS_CEPH = "--setuser ceph --setgroup ceph"
 CONFIGURATION = """[global]
@@ -22,18 +27,31 @@ auth_allow_insecure_global_id_reclaim = false
 osd_pool_default_size = 3
 osd_pool_default_pg_autoscale_mode = off
 mon_data_avail_warn = 5
+mon_allow_pool_delete = true
+osd_pool_default_pg_num = 4
 [osd]
 bluestore_block_size = 10737418240
 osd_memory_target = 1073741824
 osd_mclock_skip_benchmark = true
 """
-LEDGER = """[Unit]
+CLIENT = """[Unit]
 StartLimitIntervalSec=0
 [Service]
-ExecStart=/usr/local/bin/client.py write rbd
+ExecStart=/usr/local/bin/client.py {action} %i
 Restart=always
 RestartSec=5
 TimeoutStopSec=20
+"""
+STRETCH_RULE = """rule stretch {
+  id 1
+  type replicated
+  min_size 1
+  max_size 10
+  step take default
+  step choose firstn 0 type datacenter
+  step chooseleaf firstn 2 type host
+  step emit
+}
 """
 # It lasts until the test lets it end.
 PATCH = "touch /root/patching; until [ -e /root/patched ]; do sleep 1; done; rm /root/patching /root/patched"
@@ -44,7 +62,11 @@ class Layout:
     shape: type[Shape] = Shape
     suite: str = "bookworm"
     erasure_coded: bool = False
-    cephfs: bool = False
+    filesystems: tuple[str, ...] = ()
+    standby_replay: bool = False
+    gateways: bool = False
+    # basalt and granite are one site, and slate and gravel the other. Each has a monitor, and flint has the tiebreaker.
+    stretched: bool = False
 
 
 class OsdMap:
@@ -54,9 +76,6 @@ class OsdMap:
         self.up_from: dict[int, int] = {osd["osd"]: osd["up_from"] for osd in dump["osds"]}
         self.down: set[int] = {osd["osd"] for osd in dump["osds"] if not osd["up"]}
         self.out: set[int] = {osd["osd"] for osd in dump["osds"] if not osd["in"]}
-        owners = {"the cluster": dump["flags_set"], **dump["crush_node_flags"], **dump["device_class_flags"],
-                  **{f"osd.{osd['osd']}": osd["state"] for osd in dump["osds"]}}
-        self.flags = {f"{flag} on {owner}" for owner, flags in owners.items() for flag in flags if flag.startswith(("no", "pause"))}
 
 
 class Ceph(Cluster):
@@ -70,29 +89,83 @@ class Ceph(Cluster):
         self.image = Image("ceph", PACKAGES, suite=layout.suite)
         self.ranks = 0
         self.mds_count = 0
-        self.settings = {
-            "applications": [{"name": "ledger", "running": "systemctl --quiet is-active ledger",
-                              "halt": "systemctl stop ledger", "start": "systemctl start ledger"}],
-            "reboot": {"patch": PATCH}}
+        self.writers: dict[str, Writer] = {}
+        self.unlisted: list[Writer] = []
+        self.applications: list[dict[str, str]] = []
+        self.settings = {"applications": self.applications, "reboot": {"patch": PATCH}}
 
     def install(self) -> None:
         self._add_hosts()
         self.boot()
         self._create_monitors()
-        for node in self.monitors:
+        for node in self.managers:
             self._add_daemon(node, "mgr", short_name(node), "mon 'allow profile mgr'")
         for node in self.servers:
-            for osd in sorted(self.osds[node]):
-                self._add_osd(node, osd)
+            for osd in sorted(self.osds.get(node, ())):
+                self.add_osd(node, osd)
             self.shape.finish(node, is_admin=node is self.granite)
         if self.layout.suite == "trixie":
             # Debian 13's manager cannot load its Python modules.
             self.ceph("health mute MGR_MODULE_DEPENDENCY --sticky")
         self._create_image()
-        if self.layout.cephfs:
-            self.create_cephfs(ranks=1, mds_names="a")
-        self.clay.run("systemctl start ledger")
+        if self.layout.stretched:
+            self._stretch()
+        if self.layout.filesystems:
+            self.add_mds("a")
+        for name in self.layout.filesystems:
+            self.create_cephfs(name)
+            self._add_writer(f"{name}-files")
+            self.ceph(f"fs set {name} allow_standby_replay {str(self.layout.standby_replay).lower()}")
+        if self.layout.gateways:
+            self._add_gateways()
+        self.ledger = self._add_writer("rbd")
         wait_for("HEALTH_OK", lambda: str(self.ask("health")["status"]) == "HEALTH_OK", every=3)
+        self.wait_until_whole()
+
+    def _add_application(self, name: str, unit: str) -> None:
+        """It stops before those that were added earlier."""
+        self.applications.insert(0, {"name": name, "running": f"systemctl --quiet is-active {unit}",
+                                     "halt": f"systemctl stop {unit}", "start": f"systemctl start {unit}"})
+
+    def _add_writer(self, store: str) -> Writer:
+        self._add_application(store, f"write@{store}")
+        self.writers[store] = self.start_client(self.clay, "write", store)
+        return self.writers[store]
+
+    def start_client(self, host: Host, action: str, store: str) -> Writer:
+        writer, since = Writer(host, f"/var/log/{store}.log"), time.time()
+        host.run(f"systemctl start {action}@{store}")
+        wait_for(f"a write to {store}", lambda: writer.writes(since), timeout=300)
+        return writer
+
+    def assert_none_lost(self, writer: Writer) -> None:
+        def read_back() -> list[int]:
+            found = writer.host.attempt(f"timeout --signal=KILL 120 client.py read {Path(writer.log).stem}")
+            assert found.code == 0, f"the records of {writer.log} cannot be read: {found.err}"
+            return [int(number) for number in found.out.split()]
+
+        writer.assert_none_lost(read_back)
+
+    def _add_gateways(self) -> None:
+        unit = "ceph-radosgw@rgw.$(hostname)"
+        self.observer.run("radosgw-admin user create --uid writer --display-name writer --access-key writer --secret writer")
+        for node in self.basalt, self.gravel:
+            node.disk.write(f"/var/lib/ceph/radosgw/ceph-rgw.{node}/keyring", self.ceph(f"auth get-or-create client.rgw.{node} mon 'allow rw' osd 'allow rwx'"))
+            node.run(f"systemctl enable --now ceph-radosgw.target {unit}")
+        self._add_application("gateway", unit)
+        self._add_writer("s3")
+
+    def _stretch(self) -> None:
+        for node, site in zip(self.monitors, ("east", "east", "west", "west", "between")):
+            self.ceph(f"mon set_location {node} datacenter={site}")
+            if node in self.osds:
+                self.ceph(f"osd crush move {node} root=default datacenter={site}")
+                # The sites must weigh the same.
+                self.ceph(f"osd crush reweight-subtree {node} {1 / len(self.osds[node])}")
+        self.observer.run("""cd /root; ceph osd getcrushmap -o map; crushtool -d map -o text
+                             cat >>text; crushtool -c text -o map; ceph osd setcrushmap -i map""", STRETCH_RULE)
+        self.ceph("mon set election_strategy connectivity")
+        self.ceph("mon enable_stretch_mode flint stretch datacenter")
 
     def _add_hosts(self) -> None:
         domain = self.shape.domain
@@ -104,16 +177,19 @@ class Ceph(Cluster):
         self.observer = self.add_host("observer")
         self.osds = {self.basalt: {0}, self.granite: {1}, self.slate: {2}, self.gravel: {3, 4}}
         self.servers = list(self.osds)
-        self.monitors = self.servers[:3]
+        self.monitors = self.managers = self.servers[:3]
+        if self.layout.stretched:
+            self.gravel.roles = ["mon", "osd"]
+            self.monitors = self.servers = [*self.servers, self.add_node("flint", ["mon"])]
         for node, rack in zip(self.servers, "abca"):
             node.settings["facts"] = {"rack": rack}
-        self.ledger = Writer(self.clay, "/var/log/rbd.log")
         for host in self.hosts:
             host.disk.write("/etc/ceph/ceph.conf", CONFIGURATION.format(
                 fsid=FSID, monitors=",".join(node.address for node in self.monitors), network=host.address.rpartition(".")[0]))
+            host.disk.copy(FILES / "client.py", "/usr/local/bin/client.py")
+            for action in "write", "buffer":
+                host.add_unit(f"{action}@.service", CLIENT.format(action=action), wanted_by=None)
         self.observer.disk.copy(FILES / "observe.py", "/usr/local/bin/observe.py")
-        self.clay.disk.copy(FILES / "client.py", "/usr/local/bin/client.py")
-        self.clay.add_unit("ledger.service", LEDGER, wanted_by=None)
 
     def _create_monitors(self) -> None:
         rights = " ".join(f"--cap {kind} 'allow *'" for kind in ("mon", "osd", "mds", "mgr"))
@@ -135,7 +211,7 @@ class Ceph(Cluster):
         name += self.shape.name_suffix
         self._create_daemon(node, kind, name, self.ceph(f"auth get-or-create {kind}.{name} {rights} osd 'allow *' mds 'allow *'"))
 
-    def _add_osd(self, node: Node, osd: int) -> None:
+    def add_osd(self, node: Node, osd: int) -> None:
         identity, key = uuid.uuid4(), node.run("ceph-authtool --gen-print-key").strip()
         self.ceph(f"osd new {identity} {osd} -i -", json.dumps({"cephx_secret": key}))
         self._create_daemon(node, "osd", str(osd), f"[osd.{osd}]\nkey = {key}\n", f"ceph-osd --mkfs -i {osd} --osd-uuid {identity} {AS_CEPH}")
@@ -160,26 +236,46 @@ class Ceph(Cluster):
         self.clay.disk.write("/etc/ceph/ceph.client.writer.keyring",
                              self.ceph("auth get-or-create client.writer mon 'profile rbd' osd 'profile rbd'"))
 
-    def create_cephfs(self, ranks: int, mds_names: str) -> None:
-        """Each monitor's host gets one MDS for each letter."""
-        for node in self.monitors:
-            for letter in mds_names:
+    def add_mds(self, letters: str) -> None:
+        """Each manager's host gets one MDS for each letter. The user `slate` is named like a manager."""
+        for node in self.managers:
+            for letter in letters:
                 self._add_daemon(node, "mds", f"{short_name(node)}-{letter}", "mon 'profile mds' mgr 'profile mds'")
-        for command in "osd pool create docs-meta 4", "osd pool create docs-data 4", "fs new docs docs-meta docs-data":
+                self.mds_count += 1
+        for user in "files", "stray", "slate":
+            key = self.ceph(f"auth get-or-create client.{user} mon 'allow r' mds 'allow rw' osd 'allow rw'")
+            for host in self.clay, self.slate:
+                host.disk.write(f"/etc/ceph/ceph.client.{user}.keyring", key)
+
+    def create_cephfs(self, name: str, ranks: int = 1) -> None:
+        for command in (f"osd pool create {name}-meta 4", f"osd pool create {name}-data 4", f"fs new {name} {name}-meta {name}-data",
+                        f"fs set {name} max_mds {ranks}"):
             self.ceph(command)
-        self.ceph(f"fs set docs max_mds {ranks}")
-        self.clay.disk.write("/etc/ceph/ceph.client.stray.keyring", self.ceph("fs authorize docs client.stray / rw"))
-        self.ranks, self.mds_count = ranks, len(self.monitors) * len(mds_names)
-        self.wait_until_whole()
+        self.ranks += ranks
+
+    def mds(self, state: str) -> list[Any]:
+        dump = self.ask("fs dump")
+        daemons = dump["standbys"] + [mds for each in dump["filesystems"] for mds in each["mdsmap"]["info"].values()]
+        return [mds for mds in daemons if mds["state"] == f"up:{state}"]
+
+    def state(self) -> dict[str, object]:
+        return {**state.of_answers(self._observe(*state.QUERIES)), "units": {node: units(node) for node in self.nodes}}
+
+    def crashed_monitors(self) -> list[Node]:
+        return [node for node in self.monitors if any("ceph-mon" in meta.read_text() for meta in node.disk.path("/var/lib/ceph/crash").rglob("meta"))]
 
     def ceph(self, command: str, stdin: str = "") -> str:
         return self.observer.run(f"timeout 120 ceph --connect-timeout 60 {command}", stdin)
 
     def ask(self, query: str) -> Any:
-        return json.loads(self.ceph(f"{query} -f json"))
+        return self._observe(query)[query] if query in ("status", *state.QUERIES) else json.loads(self.ceph(f"{query} -f json"))
+
+    def _observe(self, *queries: str) -> Any:
+        """It takes a fraction of the processor time of `ceph`."""
+        return json.loads(self.observer.run(f"timeout 120 observe.py ask {shlex.join(queries)}"))
 
     def quorum(self) -> list[Node]:
-        names = self.ask("quorum_status")["quorum_names"]
+        names = self.ask("status")["quorum_names"]
         return [node for node in self.monitors if short_name(node) in names]
 
     def osd_map(self) -> OsdMap:
@@ -202,7 +298,7 @@ class Ceph(Cluster):
         clean = sum(each["count"] for each in pgs["pgs_by_state"] if each["state_name"].startswith("active+clean"))
         counts = {
             "monitors in quorum": (len(status["quorum_names"]), len(self.monitors)),
-            "managers": (len(self.running("mgr")) if status["mgrmap"]["available"] else 0, len(self.monitors)),
+            "managers": (len(self.running("mgr")) if status["mgrmap"]["available"] else 0, len(self.managers)),
             "OSDs running": (len(self.running("osd")), osds),
             "OSDs up": (status["osdmap"]["num_up_osds"], osds),
             "OSDs in": (status["osdmap"]["num_in_osds"], osds),
@@ -221,22 +317,7 @@ class Ceph(Cluster):
         self.ceph("config set mon mon_osd_down_out_interval 1")
         yield
         self.ceph("config rm mon mon_osd_down_out_interval")
-
-    @contextmanager
-    def dead_disk(self, node: Node, osd: int) -> Iterator[None]:
-        """The OSD is out, and its unit fails at each start."""
-        unit, block = self.shape.unit("osd", osd), f"/var/lib/ceph/osd/ceph-{osd}/block"
-        self.ceph(f"osd out {osd}")
-        node.run(f"systemctl stop {unit}; mv {block} {block}.dead")
-        wait_for(f"clean PGs without osd.{osd}", lambda: not self._holds_pgs(osd) and not self.lacking(dead_osds=1), every=3)
-        yield
-        node.run(f"mv {block}.dead {block}; systemctl reset-failed; systemctl restart {unit}")
-        wait_for(f"osd.{osd}", lambda: not self.osd_map().down, every=3)
-        self.ceph(f"osd in {osd}")
-        wait_for(f"PGs on osd.{osd}", lambda: self._holds_pgs(osd), every=3)
-
-    def _holds_pgs(self, osd: int) -> bool:
-        return any(osd in pg["acting"] for pg in self.ask("pg ls")["pg_stats"])
+        self.ceph("config rm mon mon_osd_adjust_down_out_interval")
 
 
 def short_name(host: Host) -> str:

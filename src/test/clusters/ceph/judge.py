@@ -1,14 +1,16 @@
 """What must be true after each procedure, whoever carries it out. The evidence comes from Ceph, the client and the power."""
 import json
 import time
-from collections.abc import Callable, Set
-from typing import Any
+from collections.abc import Callable
+from typing import Any, cast
 
-from harness import REBOOTED_ONCE, ClusterTest, Node, Power, Writer, say, wait_for, witness
+from harness import REBOOTED_ONCE, REPOSITORY, Baseline, ClusterTest, Node, Power, say, wait_for, witness
 
 from .cluster import Ceph, Layout, OsdMap
 
 MAX_PAUSE_SECONDS = 10
+# The successor of an MDS must replay its journal, and wait for its clients.
+MAX_CEPHFS_PAUSE_SECONDS = 30
 # The monitors look for OSDs to mark out every five seconds.
 MARK_OUT_SECONDS = 12
 PG_LOG = "/var/log/pgs.log"
@@ -20,6 +22,17 @@ class CephTest(ClusterTest):
 
     def setUp(self) -> None:
         self.ceph = self.use(Ceph, self.layout)
+        self.before = cast(Baseline, self.fixtures.installed)
+
+    def remember(self, *expected: str) -> None:
+        """From now on the judge compares with this state, instead of the installed one. These facts may differ."""
+        self.before = Baseline(self.ceph.state)
+        self.before.expected += expected
+
+    def record_answers(self, state: str, *queries: str) -> None:
+        if self.fixtures.recording:
+            lines = ",\n".join(f"{json.dumps(query)}: {json.dumps(self.ceph.ask(query), separators=(',', ':'))}" for query in queries)
+            self.record(REPOSITORY / f"src/test/resources/ceph/answers/states/{state}.json", f"{{\n{lines}\n}}\n")
 
     def begin_whole(self, with_quiesce: bool = True) -> None:
         if self.ceph.servers_on() != self.ceph.servers:
@@ -31,27 +44,34 @@ class CephTest(ClusterTest):
         with self.must_pass():
             self.ceph.ledger.assert_writes(timeout=120)
 
-    def judge_whole(self, dead_osds: int = 0, flags: Set[str] = frozenset()) -> None:
+    def judge_whole(self, dead_osds: int = 0) -> None:
         self.assertEqual(self.ceph.servers_on(), self.ceph.servers, "hosts are off")
         self.assertEqual(len(self.ceph.running("mon")), len(self.ceph.monitors), "monitors do not run")
         self.assertEqual(self.ceph.lacking(dead_osds), "", "the cluster is not whole")
-        self.assertEqual(self.ceph.osd_map().flags, flags, "the flags are not as before")
-        self.assertEqual(self.ceph.ask("config-key dump quiesce/"), {}, "a record is left in the cluster")
-        self.ceph.ledger.assert_writes()
-        self.judge_records("rbd")
+        self.judge_as_before()
 
-    def judge_records(self, kind: str) -> None:
-        def read_back() -> list[int]:
-            found = self.ceph.clay.attempt(f"timeout --signal=KILL 120 client.py read {kind}")
-            self.assertEqual(found.code, 0, f"the records cannot be read: {found.err}")
-            return [int(number) for number in found.out.split()]
+    def judge_as_before(self) -> None:
+        self.before.assert_same()
+        self.judge_data()
 
-        Writer(self.ceph.clay, f"/var/log/{kind}.log").assert_none_lost(read_back)
+    def judge_data(self) -> None:
+        self.judge_monitors()
+        for writer in self.ceph.writers.values():
+            writer.assert_writes(timeout=120)
+        for writer in [*self.ceph.writers.values(), *self.ceph.unlisted]:
+            self.ceph.assert_none_lost(writer)
+
+    def judge_monitors(self) -> None:
+        assert not self.ceph.crashed_monitors(), f"the monitors of {self.ceph.crashed_monitors()} have crashed"
+
+    def judge_pauses(self, since: float) -> None:
+        for store, writer in self.ceph.writers.items():
+            writer.assert_no_pause(since, MAX_CEPHFS_PAUSE_SECONDS if store.endswith("-files") else MAX_PAUSE_SECONDS)
 
     def judge_service(self, since: float, before: OsdMap) -> None:
         out = {osd for each in self.ceph.osd_maps(before) for osd in each.out}
         assert not out, f"the OSDs {sorted(out)} were marked out"
-        self.ceph.ledger.assert_no_pause(since, longer_than=MAX_PAUSE_SECONDS)
+        self.judge_pauses(since)
 
     def judge_shutdown(self, procedure: Callable[[], object]) -> None:
         ceph, since = self.ceph, time.time()
@@ -60,7 +80,8 @@ class CephTest(ClusterTest):
 
         self.assert_power(ceph.servers, since, [Power.HALTED])
         self.assert_power([ceph.clay], since, [])
-        self.assertEqual(witness.events(ceph.clay, ceph.ledger.log)[-1].text, "closed", "the client was not stopped in order")
+        for store, writer in ceph.writers.items():
+            self.assertEqual(witness.events(ceph.clay, writer.log)[-1].text, "closed", f"the client of {store} was not stopped in order")
 
     def judge_stop_of_gravel(self, procedure: Callable[[], object]) -> None:
         ceph, since, before = self.ceph, time.time(), self.ceph.osd_map()
@@ -73,9 +94,10 @@ class CephTest(ClusterTest):
             time.sleep(MARK_OUT_SECONDS)
         self.judge_service(since, before)
 
-    def judge_refusal(self, runbook: str, **variables: Any) -> None:
+    def judge_refusal(self, runbook: str, **variables: Any) -> str:
+        """Returns what the plan says against the run."""
         ceph, since, before = self.ceph, time.time(), self.ceph.osd_map()
-        daemons = ceph.running("osd") | ceph.running("mon")
+        daemons, state = ceph.running("osd") | ceph.running("mon"), Baseline(ceph.state)
 
         def is_harmed() -> bool:
             return not daemons <= ceph.running("osd") | ceph.running("mon")
@@ -86,7 +108,8 @@ class CephTest(ClusterTest):
         self.assertFalse(is_harmed(), "a daemon was stopped")
         self.assert_power(ceph.nodes, since, [])
         self.assertEqual({osd for each in ceph.osd_maps(before) for osd in each.down}, before.down, "an OSD was down")
-        self.assertEqual(ceph.osd_map().flags, before.flags, "the flags have changed")
+        state.assert_same()
+        return "\n".join(run.findings("blocks"))
 
     def judge_roll(self, procedure: Callable[[Callable[[], None]], object]) -> None:
         """The procedure must keep calling its argument, which watches the OSDs' processes."""
@@ -99,7 +122,7 @@ class CephTest(ClusterTest):
             for node in ceph.servers:
                 if processes[node] - now[node]:
                     stopped.setdefault(node, time.time())
-            self.judge_one_at_a_time([node for node in ceph.servers if not now[node]])
+            self.judge_one_at_a_time([node for node in ceph.servers if not (now[node] if node in ceph.osds else node.processes("ceph-mon"))])
 
         ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs")
         wait_for("the first report on the PGs", lambda: ceph.observer.disk.lines(PG_LOG))

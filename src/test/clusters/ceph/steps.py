@@ -1,4 +1,4 @@
-"""The tests that run in every layout. Each continues where the one before it ends, and also runs alone."""
+"""The tests that several layouts share. Each continues where the one before it ends, and also runs alone."""
 from harness import power_off, wait_for
 
 from .judge import CephTest
@@ -13,24 +13,14 @@ rm -r /run/systemd/system/ceph-*.d
 systemctl daemon-reload"""
 
 
-class Steps(CephTest):
-    def power_gravel_off(self) -> None:
-        power_off(self.ceph.gravel)
-        wait_for("Ceph to miss gravel", lambda: self.ceph.osd_map().down == self.ceph.osds[self.ceph.gravel], every=3)
-
-    def begin_without_gravel(self) -> None:
-        if self.ceph.servers_on() != self.ceph.monitors:
-            self.begin_whole()
-            self.power_gravel_off()
-        wait_for("undersized PGs", lambda: "undersized" in self.ceph.ceph("pg stat"), every=3)
-
+class WholeCluster(CephTest):
     def test_shutdown(self) -> None:
-        """The plan accepts the layout, the client is stopped in order, and four hosts go off by themselves."""
+        """The plan accepts the layout, the client is stopped in order, and the Ceph hosts go off by themselves."""
         self.begin_whole()
         run = self.start("ceph-shutdown")
 
         self.assertNotRegex("\n".join(run.findings("needs consent")), "Layout|Requirements")
-        self.judge_shutdown(run.finish)
+        self.judge_shutdown(lambda: run.finish(self.judge_monitors))
 
     def test_restart(self) -> None:
         """The cluster is whole, no flag is left, and each acknowledged record is there."""
@@ -40,6 +30,24 @@ class Steps(CephTest):
         self.start("ceph-restart").finish()
 
         self.judge_whole()
+
+    def test_roll(self) -> None:
+        """Each Ceph host reboots once, after the last one's PGs are clean. No OSD is marked out, and the client writes on."""
+        self.begin_whole()
+
+        self.judge_roll(lambda watch: self.start("ceph-rolling-reboot").finish(watch))
+
+
+class Steps(WholeCluster):
+    def power_gravel_off(self) -> None:
+        power_off(self.ceph.gravel)
+        wait_for("Ceph to miss gravel", lambda: self.ceph.osd_map().down == self.ceph.osds[self.ceph.gravel], every=3)
+
+    def begin_without_gravel(self) -> None:
+        if self.ceph.servers_on() != self.ceph.monitors:
+            self.begin_whole()
+            self.power_gravel_off()
+        wait_for("undersized PGs", lambda: "undersized" in self.ceph.ceph("pg stat"), every=3)
 
     def test_stop(self) -> None:
         """Only gravel goes off. Its OSDs stay in, and the client writes on."""
@@ -75,9 +83,3 @@ class Steps(CephTest):
         self.start("ceph-restart").finish()
 
         self.judge_whole()
-
-    def test_roll(self) -> None:
-        """Each Ceph host reboots once, after the last one's PGs are clean. No OSD is marked out, and the client writes on."""
-        self.begin_whole()
-
-        self.judge_roll(lambda watch: self.start("ceph-rolling-reboot").finish(watch))

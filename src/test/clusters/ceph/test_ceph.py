@@ -3,13 +3,13 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from harness import REBOOTED_ONCE, Writer, expect, wait_for
+from harness import REBOOTED_ONCE, expect, wait_for
 
+from . import leftovers
 from .cluster import Layout
 from .shapes import CephadmShape
 from .steps import Steps
 
-DEAD_OSD = 4
 SECOND_LOSS_SECONDS = 90
 
 
@@ -47,18 +47,19 @@ class Packages(Steps):
         if noout:
             self.ceph.ceph("osd set noout")
         before = self.ceph.osd_map()
+        self.remember()
 
         self.judge_shutdown(self.start("ceph-shutdown").finish)
         self.start("ceph-restart").finish()
 
-        self.judge_whole(len(before.out), before.flags)
+        self.judge_whole(len(before.out))
         for each in self.ceph.osd_maps(before):
             self.assertEqual(each.out, before.out, "an OSD was marked in or out")
         self.ceph.ceph("osd unset noout")
 
     def test_kept(self) -> None:
         self.begin_whole()
-        with self.ceph.dead_disk(self.ceph.gravel, DEAD_OSD):
+        with leftovers.dead_osd(self.ceph, is_out=True):
             self.judge_kept(noout=True)
 
     def test_kept_flag(self) -> None:
@@ -67,7 +68,7 @@ class Packages(Steps):
 
     def test_kept_osd(self) -> None:
         self.begin_whole()
-        with self.ceph.dead_disk(self.ceph.gravel, DEAD_OSD):
+        with leftovers.dead_osd(self.ceph, is_out=True):
             self.judge_kept(noout=False)
 
     def test_second_loss(self) -> None:
@@ -97,10 +98,12 @@ class Packages(Steps):
         """CephFS has five ranks and an unlisted client. The shutdown waits for that client, and the restart brings all ranks back."""
         self.begin_whole()
         self.spoil()
-        ceph, stray, osds = self.ceph, Writer(self.ceph.clay, "/var/log/cephfs.log"), self.ceph.running("osd")
-        ceph.create_cephfs(ranks=5, mds_names="ab")
-        ceph.clay.run("systemd-run --unit stray client.py write cephfs")
-        wait_for("the CephFS client", stray.writes)
+        ceph, osds = self.ceph, self.ceph.running("osd")
+        ceph.add_mds("ab")
+        ceph.create_cephfs("docs", ranks=5)
+        ceph.wait_until_whole()
+        self.remember()
+        stray = ceph.start_client(ceph.clay, "write", "docs-stray")
 
         run = self.start("ceph-shutdown")
         run.follow(lambda: osds - ceph.running("osd"), may_ask=["Task_DecideLongWait"])
@@ -108,13 +111,21 @@ class Packages(Steps):
         self.assertFalse(osds - ceph.running("osd"), "OSDs were stopped under a client")
         stray.assert_writes()
 
-        ceph.clay.run("systemctl stop stray")
+        ceph.clay.run("systemctl stop write@docs-stray")
         expect("the end of the question", lambda: not run.questions())
         self.judge_shutdown(run.finish)
         self.start("ceph-restart").finish()
 
         self.judge_whole()
-        self.judge_records("cephfs")
+        ceph.assert_none_lost(stray)
+
+    def test_setting_careless(self) -> None:
+        self.begin_whole(with_quiesce=False)
+        self.ceph.ceph("osd pool set vms min_size 1")
+        self.ceph.slate.run("systemctl disable ceph-mgr@slate")
+
+        with self.must_fail("pools/vms/min_size was 2, and is 1; units/slate/enabled"):
+            self.judge_whole()
 
     def test_stop_careless(self) -> None:
         """gravel is shut down without noout."""
@@ -148,4 +159,18 @@ class Cephadm(Steps):
 
 class Reef(Steps):
     """Ceph 18.2 from Debian 13, with a CephFS."""
-    layout = Layout(suite="trixie", cephfs=True)
+    layout = Layout(suite="trixie", filesystems=("docs",))
+
+    def test_refuse_client_session(self) -> None:
+        """The host of the active MDS is refused. A failover by hand shows why."""
+        self.begin_whole()
+        self.spoil()
+        self.ceph.ceph("fs set docs refuse_client_session true")
+        (active,) = self.ceph.mds("active")
+
+        self.assertIn("refuse_client_session", self.judge_refusal("ceph-reboot-host", node=active["name"].partition("-")[0]))
+
+        self.ceph.ceph(f"mds fail {active['gid']}")
+        wait_for("another MDS", lambda: self.ceph.mds("active"), every=3)
+        with self.must_fail("a write of the client"):
+            self.ceph.writers["docs-files"].assert_writes(timeout=30)

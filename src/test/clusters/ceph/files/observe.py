@@ -2,6 +2,7 @@
 """Gathers the judge's evidence over one connection to Ceph.
 
 `observe.py maps EPOCH` prints each OSD map from that epoch on.
+`observe.py ask QUERY...` prints the answers of the monitors.
 `observe.py pgs` keeps printing the time, whether all PGs are clean, and for each OSD the epoch of its oldest report.
 """
 import json
@@ -12,10 +13,12 @@ from typing import Any
 import rados  # type: ignore[import]
 
 
+def ask(cluster: Any, query: str, **arguments: int) -> Any:
+    return json.loads(cluster.mon_command(json.dumps({"prefix": query, "format": "json", **arguments}), b"")[1])
+
+
 def print_maps(cluster: Any, first: int) -> None:
-    def dump(**arguments: int) -> Any:
-        return json.loads(cluster.mon_command(json.dumps({"prefix": "osd dump", "format": "json", **arguments}), b"")[1])
-    print(json.dumps([dump(epoch=epoch) for epoch in range(first, dump()["epoch"] + 1)]))
+    print(json.dumps([ask(cluster, "osd dump", epoch=epoch) for epoch in range(first, ask(cluster, "osd dump")["epoch"] + 1)]))
 
 
 def watch_pgs(cluster: Any) -> None:
@@ -33,5 +36,7 @@ if __name__ == "__main__":
     with rados.Rados(conffile="") as connection:
         if sys.argv[1] == "maps":
             print_maps(connection, int(sys.argv[2]))
+        elif sys.argv[1] == "ask":
+            print(json.dumps({query: ask(connection, query) for query in sys.argv[2:]}))
         else:
             watch_pgs(connection)
