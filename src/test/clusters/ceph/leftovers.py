@@ -90,6 +90,7 @@ def pool(ceph: Ceph, size: int, min_size: int, erasure_coded: bool = False) -> I
     ceph.assert_none_lost(ceph.writers.pop("objects"))
     ceph.clay.run("rm /var/log/objects.log")
     _remove_pool(ceph, "extra")
+    ceph.ceph("osd crush rule rm extra")
     ceph.ceph("osd erasure-code-profile rm extra")
 
 
