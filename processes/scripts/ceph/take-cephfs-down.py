@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Turns standby-replay off, takes each CephFS down, and waits until its journal is flushed.
 # uses: cephcli.py cluster.py filesystems.py osd_flags.py plugin.py record.py
+import os
 from typing import List
 
 import filesystems
@@ -9,7 +10,7 @@ import record
 from cephcli import ceph, until
 from cluster import FILESYSTEMS, OSDS, RECORD, Cluster, read
 from filesystems import ALLOW_STANDBY_REPLAY
-from plugin import change, listed
+from plugin import Failure, change, listed
 
 TIMEOUT_SECONDS = 540
 FOLLOWER_SECONDS = 60
@@ -43,7 +44,12 @@ def main(_: List[str]) -> str:
     # The monitors of Ceph 16 can crash when a rank stops while a daemon follows it (Ceph's issue 55620).
     if still_followed(cluster, up):
         read(after=[ceph("fs", "set", name, "allow_standby_replay", "false") for name in followed])
-        until(lambda: still_followed(read(FILESYSTEMS), up), FOLLOWER_SECONDS)
+        try:
+            until(lambda: still_followed(read(FILESYSTEMS), up), FOLLOWER_SECONDS)
+        except Failure as failure:
+            if "QUIESCE_ON_BATTERY" not in os.environ:
+                raise
+            return f"{failure} CephFS stays up, and the restart will replay its journal."
     if still_up(read(FILESYSTEMS, after=[ceph("fs", "set", name, "down", "true") for name in up])):
         until(lambda: still_up(read(FILESYSTEMS)), TIMEOUT_SECONDS)
     return f"CephFS {listed(cluster.filesystems())} is down." + (" Standby-replay is off until the restart." if followed else "")

@@ -151,7 +151,9 @@ def _node(name: str, urls: List[str]) -> Optional[str]:
         # every host has these
         own = {address for address in own if not address.startswith(("127.", "::1"))}
     nodes = [node for node, address in ADDRESSES.items() if own & _addresses(address)]
-    return name if name in (nodes or ADDRESSES) else next(iter(nodes), None)
+    if name in (nodes or ADDRESSES):
+        return name
+    return nodes[0] if nodes else None
 
 
 def _member(listed: Any) -> Member:

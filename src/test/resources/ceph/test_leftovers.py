@@ -67,10 +67,12 @@ class StandbyReplay(Replay):
         self.assertEqual(self.changes, ["config-key set", "fs set docs allow_standby_replay false", "fs set docs down true", "config-key set",
                                         "fs set docs down false", "fs set docs allow_standby_replay true", "config-key rm"])
 
-    def test_no_rank_stops_while_a_follower_is_left(self):
+    def test_no_rank_stops_while_a_follower_is_left_but_a_shutdown_on_battery_goes_on(self):
         self.ignored = "allow_standby_replay"
 
         self.assertRaises(plugin.Failure, self.main, "take-cephfs-down")
+        with mock.patch.dict("os.environ", QUIESCE_ON_BATTERY="yes"):
+            self.assertIn("stays up", self.main("take-cephfs-down"))
         self.assertEqual(self.changes, ["config-key set"])
 
     def test_it_stays_recorded_and_shown_until_it_is_on_again(self):
