@@ -142,8 +142,8 @@ class ScriptFilesTest {
 
     @Test
     void theLimitsCountTheUsedFiles() {
-        Map<String, String> many = new HashMap<>(Map.of("stop.sh", "# uses: 1", "20", ""));
-        IntStream.range(1, 20).forEach(i -> many.put(String.valueOf(i), "# uses: " + (i + 1)));
+        Map<String, String> many = new HashMap<>(Map.of("stop.sh", "# uses: 1", "40", ""));
+        IntStream.range(1, 40).forEach(i -> many.put(String.valueOf(i), "# uses: " + (i + 1)));
         Map<String, String> large = Map.of("stop.sh", TEXT, "lib.sh", "x".repeat(Limit.SCRIPT_BYTES.max() - 10));
 
         assertThatThrownBy(() -> ScriptFiles.of(many).require(NAME)).hasMessageContaining(Limit.SCRIPT_FILES.text());
