@@ -53,12 +53,14 @@ def monitors(cluster: Cluster, hosts: Sequence[str]) -> Result:
                    record.remedy(cluster, cluster.monitors_down(), hosts), "Add a monitor, or shut the cluster down.")
 
 
-def way_out(cluster: Cluster, pgids: Sequence[str]) -> str:
+def way_out(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str]) -> str:
     rigid = [title for title, pool in copies.pools_of(cluster, pgids).items() if pool["min_size"] >= pool["size"]]
     if rigid:
         return (f"In {listed(rigid)}, min_size equals size, so no OSD can stop. "
                 "Raise size, lower min_size for the maintenance, or shut the whole cluster down.")
-    if all("clean" in state for state, _ in cluster.pg_states()):
+    own, affected = set(map(int, ids(cluster.daemons_on(hosts), "osd"))), set(pgids)
+    if any(pg["pgid"] in affected and "clean" in pg["state"] and len(own.intersection(pg["acting"])) > 1
+           for pg in cluster.load(copies.BRIEF_PGS).get("pg_stats", [])):
         return "Several copies would stop together. Stop fewer hosts at a time, or check the failure domain of the CRUSH rule."
     down = cluster.osds_missing()
     return f"Repair or mark out {listed(down)}, and wait for the recovery." if down else "Wait for the recovery."
@@ -68,7 +70,7 @@ def inactive(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str], other
     names = [f"osd.{each}" for each in ids(cluster.daemons_on(hosts), "osd")]
     return refusal(f"Without {listed(names)}, {len(pgids)} of {cluster[STATUS]['pgmap']['num_pgs']} PGs would be inactive, "
                    f"in {listed(copies.pools_of(cluster, pgids))}.", names,
-                   record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, pgids))
+                   record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, hosts, pgids))
 
 
 def unreported(cluster: Cluster, pgids: Sequence[str]) -> Result:

@@ -281,6 +281,11 @@ class Verdicts(unittest.TestCase):
             self.assertIn("pool vms", result.sentence)
             self.assertIn(advice, result.advice)
 
+    def test_a_recovery_that_the_summary_does_not_show_yet_is_not_blamed_on_the_crush_rule(self):
+        report = {"ok_to_stop": False, "bad_become_inactive": ["2.0"]}
+
+        self.assertEqual(spare.osds(self.pool([0, 1, 3]), ["gravel"], report).advice, "Wait for the recovery.")
+
     def test_the_only_manager_needs_another(self):
         self.assertEqual(spare.standbys(Bed(), ["basalt", "granite", "slate"], "").advice, "Start a manager on another host.")
 

@@ -108,7 +108,7 @@ class OneConnection(Host):
         code, out = self.call("check-may-reboot.py", "gravel", "slate")
 
         self.assertEqual((code, out.splitlines()[1:4]), (CRITICAL, ["object: osd.2", "object: osd.3", "object: osd.4"]))
-        self.assertEqual(self.requests()[-1], 'mgr osd ok-to-stop {"ids": ["2", "3", "4"]}')
+        self.assertIn('mgr osd ok-to-stop {"ids": ["2", "3", "4"]}', self.requests())
         self.assertEqual([line for line in self.requests() if " " not in line], ["connect"] * 2)
 
     def test_nothing_is_prepared_for_hosts_that_cannot_be_spared(self):
