@@ -68,6 +68,7 @@ final class OldRuns {
             "aborted_run",
             "deleted_history",
             "object_list",
+            "step_result",
             "debt",
             "caution",
             "open_change",

@@ -1,6 +1,7 @@
 package io.quiesce.web.export;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.record.results.StepResult;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.evidence.ExportedInput;
 import io.quiesce.web.evidence.ListedCommand;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param run the run as the pages show it, with all entries but without commands
  * @param plan the plan that was made last, or null if there was none
  * @param drains all drains with all samples
+ * @param results what the steps have proved, with all rows; empty for a run of an earlier release
  * @param shown the data that each decision's task showed, keyed by the decision's number
  * @param reportFiles the files of the bug reports, the newest report first. Their content is omitted, because the
  *     record already has their logs as command output
@@ -34,6 +36,7 @@ public record RunExport(
         LiveRun run,
         @Nullable ExportedPlan plan,
         List<DrainChart> drains,
+        List<StepResult> results,
         Map<Long, JsonNode> shown,
         List<ReportFile> reportFiles,
         List<TakenFlow> path,
@@ -44,6 +47,7 @@ public record RunExport(
 
     public RunExport {
         drains = List.copyOf(drains);
+        results = List.copyOf(results);
         shown = Map.copyOf(shown);
         reportFiles = List.copyOf(reportFiles);
         path = List.copyOf(path);

@@ -2,6 +2,7 @@ package io.quiesce.web.export;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.web.evidence.Evidence;
@@ -41,6 +42,7 @@ public final class RunExportReader {
     private final RunReader reader;
     private final RunList runs;
     private final Evidence evidence;
+    private final StepResults results;
     private final ReportFiles reports;
     private final Plans plans;
     private final RepositoryService repository;
@@ -51,6 +53,7 @@ public final class RunExportReader {
             RunReader reader,
             RunList runs,
             Evidence evidence,
+            StepResults results,
             ReportFiles reports,
             Plans plans,
             RepositoryService repository,
@@ -59,6 +62,7 @@ public final class RunExportReader {
         this.reader = reader;
         this.runs = runs;
         this.evidence = evidence;
+        this.results = results;
         this.reports = reports;
         this.plans = plans;
         this.repository = repository;
@@ -89,6 +93,7 @@ public final class RunExportReader {
                 run.drains().stream()
                         .map(name -> evidence.drain(runId, name, ALL))
                         .toList(),
+                results.findAll(runId),
                 shown,
                 reports.of(runId),
                 evidence.path(runId),
