@@ -58,6 +58,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <camunda.version>7.24.0</camunda.version>
     <sshj.version>0.41.2</sshj.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <picocli.version>4.7.7</picocli.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <springdoc.version>3.2.0</springdoc.version>
@@ -140,6 +141,22 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- the manual's pages: Markdown with GitHub's tables and anchors -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
     <!-- the command line: parsing, help and Bash completion from one description -->
     <dependency>
       <groupId>info.picocli</groupId>
@@ -434,6 +451,39 @@
       </resource>
     </resources>
     <plugins>
+      <!-- the manual and the files that it links to; as a plain resource, IDEs would take the whole project for one -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>manual</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/manual</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}</directory>
+                  <includes>
+                    <include>README.md</include>
+                    <include>CHANGELOG.md</include>
+                    <include>CONTRIBUTING.md</include>
+                    <include>SECURITY.md</include>
+                    <include>docs/**</include>
+                    <include>inventory/sample.yml</include>
+                    <include>processes/README.md</include>
+                    <include>src/**/*.md</include>
+                    <include>src/deb/quiesce.service</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

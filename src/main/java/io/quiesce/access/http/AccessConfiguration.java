@@ -101,6 +101,7 @@ class AccessConfiguration {
         "/releases/**",
         "/holds/**",
         "/bar",
+        "/manual/**",
         "/questions",
         "/start/**",
         "/power-failure",

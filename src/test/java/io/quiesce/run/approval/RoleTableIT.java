@@ -137,6 +137,7 @@ class RoleTableIT extends ReservedClusterStory {
             case "task" -> question.path("task").asText();
             case "cluster" -> "hosts";
             case "runbook" -> SHUTDOWN;
+            case "page" -> "install";
             case "stream" -> "out";
             case "no" -> String.valueOf(askInAdvance());
             default -> "1";
