@@ -50,6 +50,11 @@ public final class EditedRunbook {
         return insert(after, name, Xml.call(name, phase, mappings));
     }
 
+    /** Inserts a call that makes a change on all nodes. */
+    public EditedRunbook change(String after, String name, String command) {
+        return call(after, name, "run-command", "nodes", "all", "command", command, "acts", "yes");
+    }
+
     public EditedRunbook replace(String old, String replacement) {
         assertThat(text).contains(old);
         text = text.replace(old, replacement);

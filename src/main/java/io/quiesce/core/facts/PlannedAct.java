@@ -11,16 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param what a description that begins with a verb
  * @param power the node's power state afterwards; null if the action does not change it
  * @param command the lines that do it, for people to read; null if it sends no change, or {@code what} has the line
+ * @param step the bean name of the step that does it; null if it directly follows the previous action
+ * @param irreversible whether it is the point of no return
  */
 public record PlannedAct(
         String where,
         String what,
         @Nullable PlannedPower power,
         StepKind kind,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String command) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String command,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String step,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean irreversible) {
 
     public PlannedAct(String where, String what, @Nullable PlannedPower power, StepKind kind) {
-        this(where, what, power, kind, null);
+        this(where, what, power, kind, null, null, false);
     }
 
     public PlannedAct(String where, String what, @Nullable PlannedPower power) {
@@ -32,13 +36,21 @@ public record PlannedAct(
     }
 
     public PlannedAct ofKind(StepKind other) {
-        return new PlannedAct(where, what, power, other, command);
+        return new PlannedAct(where, what, power, other, command, step, irreversible);
+    }
+
+    public PlannedAct doneBy(String bean) {
+        return new PlannedAct(where, what, power, kind, command, bean, irreversible);
+    }
+
+    public PlannedAct asIrreversible() {
+        return new PlannedAct(where, what, power, kind, command, step, true);
     }
 
     /** A name that no command may carry blocks the plan, and its act shows none. */
     public PlannedAct sending(Supplier<String> line) {
         try {
-            return new PlannedAct(where, what, power, kind, line.get());
+            return new PlannedAct(where, what, power, kind, line.get(), step, irreversible);
         } catch (IllegalArgumentException unusable) {
             return this;
         }

@@ -8,11 +8,6 @@ public interface Surveyed extends StackPlan {
     /** Returns the findings that a person should read before approving. */
     List<Finding> findings();
 
-    /** Returns how many of the last acts follow the diagram's own steps, which patch and reboot the node. */
-    default int actsAfterReboot() {
-        return 0;
-    }
-
     /** Whether a step in Java may change this node. The default allows each node that the run has not left out. */
     default boolean mayChange(String bean, String node) {
         return true;

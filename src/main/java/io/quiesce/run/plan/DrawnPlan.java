@@ -14,6 +14,7 @@ import java.util.Set;
  * @param idle the paths of the steps that will send nothing. The view of the plan leaves their rows out
  * @param javaSteps the nodes that the run has not left out, for the bean name of each step in Java that changes hosts
  * @param runbookSha256 covers all files of the runbook
+ * @param sequence all service tasks in execution order. It orders the view, and is not stored
  */
 public record DrawnPlan(
         List<DrawnRow> rows,
@@ -21,7 +22,8 @@ public record DrawnPlan(
         Map<String, String> scripts,
         Set<List<String>> idle,
         Map<String, List<String>> javaSteps,
-        String runbookSha256) {
+        String runbookSha256,
+        List<StepPosition> sequence) {
 
     /** Marks the start of a value that is not known yet. */
     public static final String GAP = "‹";
@@ -32,9 +34,10 @@ public record DrawnPlan(
         scripts = Map.copyOf(scripts);
         idle = Set.copyOf(idle);
         javaSteps = Map.copyOf(javaSteps);
+        sequence = List.copyOf(sequence);
     }
 
     public DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
-        this(rows, findings, Map.of(), Set.of(), Map.of(), "");
+        this(rows, findings, Map.of(), Set.of(), Map.of(), "", List.of());
     }
 }

@@ -189,18 +189,14 @@ public record DrawnRow(
         return atOnce.equals(CommandSpec.ANY) ? "one of " + all : all + ", " + pace();
     }
 
-    /**
-     * Says all but the nodes, in one text.
-     *
-     * @param withPlace whether to name the preceding step, for a list that is not in the order of the diagram
-     */
-    public String description(boolean withPlace) {
+    /** Says all but the nodes, in one text. */
+    public String description() {
         StringBuilder text = new StringBuilder();
         String markLabel = mark() == RowMark.REMOVED ? "removed, does not run" : mark().label();
         for (String label : List.of(markLabel, status().label())) {
             text.append(label.isEmpty() ? "" : "[%s] ".formatted(label));
         }
-        text.append(step).append(": ").append(command(withPlace ? after : ""));
+        text.append(step).append(": ").append(command());
         return text + (review.difference().isEmpty() ? "" : " [%s]".formatted(review.difference()));
     }
 
@@ -222,14 +218,9 @@ public record DrawnRow(
 
     /** Says what is sent, under which condition and how often. */
     public String command() {
-        return command("");
-    }
-
-    private String command(String place) {
         List<String> more = new ArrayList<>();
         PlannedScript script = details.script();
         addIfGiven(more, "script: ", script == null ? "" : script.sentence());
-        addIfGiven(more, "after: ", place);
         if (forceful) {
             more.add("forceful");
         }

@@ -12,13 +12,20 @@ public final class NumberedRows {
     private final List<PlanRow> rows = new ArrayList<>();
     private int number = 1;
     private boolean isNumberUsed;
+    private @Nullable String step;
+
+    /** Starts the next number, and names the {@link StepPosition#step} that does the following rows. */
+    public void nextStep(String name) {
+        nextNumber();
+        step = name;
+    }
 
     public void add(String node, @Nullable String role, StepKind kind, String what) {
         add(node, role, kind, what, null);
     }
 
     public void add(String node, @Nullable String role, StepKind kind, String what, @Nullable String command) {
-        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command));
+        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command, step, false));
         isNumberUsed = true;
     }
 

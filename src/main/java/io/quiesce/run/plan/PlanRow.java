@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param what the whole step as one text
  * @param drawn the parts of {@code node} and {@code what}, if the step comes from the diagram
  * @param command the lines that a step of a stack in Java sends
+ * @param step the {@link StepPosition#step} that does it; null once the row has its place in the plan
+ * @param irreversible whether it is the point of no return
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlanRow(
@@ -25,7 +27,9 @@ public record PlanRow(
         String what,
         StepKind kind,
         @Nullable DrawnStep drawn,
-        @Nullable String command) {
+        @Nullable String command,
+        @Nullable String step,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean irreversible) {
 
     public PlanRow(
             @Nullable Integer order,
@@ -34,14 +38,18 @@ public record PlanRow(
             String what,
             StepKind kind,
             @Nullable DrawnStep drawn) {
-        this(order, node, role, what, kind, drawn, null);
+        this(order, node, role, what, kind, drawn, null, null, false);
+    }
+
+    public PlanRow placedAt(@Nullable Integer number) {
+        return new PlanRow(number, node, role, what, kind, drawn, command, null, irreversible);
     }
 
     /** Returns one row for each act, numbered from 1. */
     public static List<PlanRow> numbered(List<PlannedAct> acts) {
         List<PlanRow> rows = new ArrayList<>();
         acts.forEach(act ->
-                rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null, act.command())));
+                rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null, act.command(), act.step(), act.irreversible())));
         return List.copyOf(rows);
     }
 }

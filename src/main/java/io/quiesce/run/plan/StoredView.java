@@ -2,14 +2,17 @@ package io.quiesce.run.plan;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.core.basics.Durations;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The JSON of a {@link PlanView} with the plan's fingerprint, as it is stored in the body of a plan. Immutable. */
@@ -43,7 +46,17 @@ public final class StoredView {
     }
 
     public static StoredView of(PlanView view, String hash) {
-        return new StoredView(((ObjectNode) Json.treeOf(view)).put("hash", hash));
+        ObjectNode json = ((ObjectNode) Json.treeOf(view)).put("hash", hash);
+        String irreversible = view.steps().stream()
+                .filter(PlanRow::irreversible)
+                .map(step -> "Step %d (%s) cannot be undone: %s.".formatted(step.order(), step.node(), step.what()))
+                .collect(Collectors.joining(" "));
+        return new StoredView(irreversible.isEmpty() ? json : json.put("irreversible", irreversible));
+    }
+
+    /** Adds how long a wait may make no progress before a person is asked. */
+    public StoredView withStallLimit(Duration limit) {
+        return new StoredView(whole().put("stallLimit", Durations.text(limit)));
     }
 
     StoredView withHash(String hash) {

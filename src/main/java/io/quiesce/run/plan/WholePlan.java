@@ -41,7 +41,7 @@ public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed
     private static Stream<PlannedAct> actsOf(DrawnRow row) {
         PlannedPower power = row.willRun() ? row.details().power() : null;
         Stream<String> places = power == null ? Stream.of(row.where()) : row.nodes().stream();
-        return places.map(where -> new PlannedAct(where, row.description(false), power, row.kind()));
+        return places.map(where -> new PlannedAct(where, row.description(), power, row.kind()));
     }
 
     @Override

@@ -96,8 +96,7 @@ final class MergedSteps {
                 String only = entry.turns.size() == turns ? "" : String.join(", ", entry.turns) + " only";
                 PlanRow placed = placed(row, only);
                 Integer order = row.order() == null ? null : Integer.valueOf(++number);
-                rows.add(new PlanRow(
-                        order, placed.node(), row.role(), row.what(), row.kind(), placed.drawn(), row.command()));
+                rows.add(placed.placedAt(order));
             }
         }
         return rows;
@@ -126,7 +125,7 @@ final class MergedSteps {
     /** Keeps only whether the step has a number. */
     private static PlanRow unnumbered(PlanRow row) {
         Integer order = row.order() == null ? null : Integer.valueOf(0);
-        return new PlanRow(order, row.node(), row.role(), row.what(), row.kind(), row.drawn(), row.command());
+        return row.placedAt(order);
     }
 
     /** Replaces whole names only, and several in a row as one. */
@@ -146,7 +145,9 @@ final class MergedSteps {
                 text.apply(row.what()),
                 row.kind(),
                 drawn == null ? null : with(drawn, nodes, text),
-                command == null ? null : text.apply(command));
+                command == null ? null : text.apply(command),
+                null,
+                row.irreversible());
     }
 
     static DrawnStep with(DrawnStep step, List<String> nodes, UnaryOperator<String> text) {

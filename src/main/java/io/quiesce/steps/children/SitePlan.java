@@ -128,6 +128,8 @@ final class SitePlan {
                                         .map(node -> place(cluster, node))
                                         .toList(),
                                 UnaryOperator.identity()),
-                step.command());
+                step.command(),
+                null,
+                step.irreversible());
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.DrawnStep;
@@ -10,10 +9,14 @@ import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlannedScript;
 import io.quiesce.run.plan.RowMark;
-import io.quiesce.run.plan.RowStatus;
 import io.quiesce.run.plan.ShownFinding;
+import io.quiesce.run.plan.StepPosition;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +26,6 @@ final class DrawnPlanView {
     private DrawnPlanView() {}
 
     static PlanView addTo(PlanView view, DrawnPlan drawn) {
-        return addTo(view, drawn, 0);
-    }
-
-    /** @param later how many of the stack's last rows follow the drawn steps */
-    static PlanView addTo(PlanView view, DrawnPlan drawn, int later) {
         List<ShownFinding> findings = new ArrayList<>(view.findings());
         // the most severe findings come first
         drawn.findings()
@@ -37,50 +35,71 @@ final class DrawnPlanView {
                 .filter(row -> row.mark() != RowMark.NONE
                         || !drawn.idle().contains(row.details().path()))
                 .toList();
-        return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows, later), findings);
+        return view.with(numbered(inExecutionOrder(view.steps(), rows, drawn.sequence())), findings);
     }
 
     /** Inserts rows that are no steps of the run's own diagram, and so get no number. */
     static PlanView insert(PlanView view, int index, List<DrawnRow> rows) {
         List<PlanRow> steps = new ArrayList<>(view.steps());
-        steps.addAll(index, rows.stream().map(row -> row(row, null, false)).toList());
+        steps.addAll(index, rows.stream().map(row -> row(row, null)).toList());
         return view.with(steps, view.findings());
     }
 
-    /** Only a step that is still to come gets a number. */
-    private static List<PlanRow> numbered(List<DrawnRow> rows) {
+    /** A row with the index of its task in the diagram's sequence. */
+    private record PositionedRow(int position, PlanRow row) {}
+
+    /** A row whose task the diagram lacks, such as a removed one, stays behind its predecessor. */
+    private static List<PlanRow> inExecutionOrder(
+            List<PlanRow> ofStack, List<DrawnRow> drawn, List<StepPosition> sequence) {
+        List<PositionedRow> rows = new ArrayList<>();
+        Map<List<String>, Integer> byPath = new HashMap<>();
+        IntStream.range(0, sequence.size())
+                .forEach(index -> byPath.put(sequence.get(index).path(), index));
+        int position = 0;
+        for (PlanRow row : ofStack) {
+            position = find(row.step(), sequence, position);
+            rows.add(new PositionedRow(position, row));
+        }
+        position = 0;
+        for (DrawnRow row : drawn) {
+            if (row.mark() != RowMark.REMOVED) {
+                position = byPath.getOrDefault(row.details().path(), position);
+            }
+            rows.add(new PositionedRow(position, row(row, row.willRun() ? 0 : null)));
+        }
+        return rows.stream()
+                .sorted(Comparator.comparingInt(PositionedRow::position))
+                .map(PositionedRow::row)
+                .toList();
+    }
+
+    /** Searches forward first, because a step can occur twice. It wraps around for a step that an editor moved up. */
+    private static int find(@Nullable String step, List<StepPosition> sequence, int from) {
+        return IntStream.range(from, from + sequence.size())
+                .map(index -> index % sequence.size())
+                .filter(index -> !sequence.get(index).exceptional()
+                        && sequence.get(index).step().equals(step))
+                .findFirst()
+                .orElse(from);
+    }
+
+    /** Only a step that is still to come gets a number. Rows of the stack that shared one still do. */
+    private static List<PlanRow> numbered(List<PlanRow> rows) {
         List<PlanRow> steps = new ArrayList<>();
         int number = 0;
-        for (DrawnRow row : rows) {
-            if (row.willRun()) {
+        Integer previous = null;
+        for (PlanRow row : rows) {
+            Integer order = row.order();
+            if (order != null && (row.drawn() != null || !order.equals(previous))) {
                 number++;
             }
-            steps.add(row(row, row.willRun() ? number : null, false));
+            previous = order;
+            steps.add(row.placedAt(order == null ? null : number));
         }
         return steps;
     }
 
-    /** A stack's rows are not tied to tasks of the diagram, so a drawn step names its predecessor instead. */
-    private static List<PlanRow> around(List<PlanRow> ofStack, List<DrawnRow> rows, int later) {
-        List<PlanRow> past = new ArrayList<>();
-        int reboot = ofStack.size() - later;
-        List<PlanRow> toCome = new ArrayList<>(ofStack.subList(0, reboot));
-        List<PlanRow> last = new ArrayList<>();
-        for (DrawnRow row : rows) {
-            // the hooks enclose all that the stack does
-            List<PlanRow> part =
-                    switch (row.permit() == null ? "" : row.permit().step().command()) {
-                        case RebootSettings.BEFORE_HOOK -> past;
-                        case RebootSettings.AFTER_HOOK -> last;
-                        default -> row.status() == RowStatus.TO_COME ? toCome : past;
-                    };
-            part.add(row(row, null, true));
-        }
-        toCome.addAll(ofStack.subList(reboot, ofStack.size()));
-        return Stream.of(past, toCome, last).flatMap(List::stream).toList();
-    }
-
-    private static PlanRow row(DrawnRow row, @Nullable Integer order, boolean withPlace) {
+    private static PlanRow row(DrawnRow row, @Nullable Integer order) {
         DrawnStep step = new DrawnStep(
                 row.step(),
                 purpose(row.details().part()),
@@ -90,14 +109,14 @@ final class DrawnPlanView {
                 ExpressionWords.labels(row.when()),
                 ExpressionWords.loop(row.details().repeat()),
                 row.details().parallel(),
-                withPlace ? row.after() : "",
+                "",
                 settings(row),
                 row.status().label(),
                 row.forceful(),
                 row.mark().label(),
                 row.review().difference(),
                 script(row));
-        return new PlanRow(order, row.where(), null, row.description(withPlace), row.kind(), step);
+        return new PlanRow(order, row.where(), null, row.description(), row.kind(), step);
     }
 
     /** A label may say anything, so the condition itself stands beside the command. */

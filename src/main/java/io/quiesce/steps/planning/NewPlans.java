@@ -9,6 +9,7 @@ import io.quiesce.run.plan.StoredView;
 import io.quiesce.run.step.PlanSurvey;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.Step;
+import io.quiesce.steps.support.DrainSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +21,12 @@ public final class NewPlans {
 
     private final Plans plans;
     private final DrawnActs drawn;
+    private final DrainSettings drains;
 
-    public NewPlans(Plans plans, DrawnActs drawn) {
+    public NewPlans(Plans plans, DrawnActs drawn, DrainSettings drains) {
         this.plans = plans;
         this.drawn = drawn;
+        this.drains = drains;
     }
 
     /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
@@ -45,7 +48,7 @@ public final class NewPlans {
     public ShownPlan keep(
             String runId, Surveyed plan, PlanSurvey survey, PlanView view, Map<String, String> scriptsOfView) {
         DrawnPlan own = drawn.of(runId, act -> act);
-        PlanView whole = DrawnPlanView.addTo(view, own, plan.actsAfterReboot());
+        PlanView whole = DrawnPlanView.addTo(view, own);
         Map<String, String> scripts = new HashMap<>();
         RunPurpose purpose = survey.purpose(runId);
         if (purpose != RunPurpose.OTHER) {
@@ -57,7 +60,7 @@ public final class NewPlans {
         scripts.putAll(own.scripts());
         scripts.putAll(scriptsOfView);
         PlanDocument document = PlanDocument.of(
-                        plan, own, StoredView.of(whole, "").withScripts(scripts))
+                        plan, own, StoredView.of(whole, "").withScripts(scripts).withStallLimit(drains.stuckAfter()))
                 .signed(plan.getClass());
         StoredView shown = document.view().orElseThrow();
         plans.keep(runId, plan.cluster(), shown.hash(), document.text(), Step.beanOf(survey.getClass()));

@@ -96,7 +96,8 @@ final class ActsOfDiagram implements DrawnActs {
                 plan.scripts(),
                 plan.idle(),
                 plan.javaSteps(),
-                versions.digest(diagrams.versionOf(runId)));
+                versions.digest(diagrams.versionOf(runId)),
+                runbook.sequence());
     }
 
     private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAct> acts, SentPaths sent) {

@@ -82,7 +82,7 @@ public final class DrawnPlanner {
                 .map(DrawnAct::bean)
                 .filter(bean -> !SharedSteps.isDrawnStep(bean))
                 .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
-        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "");
+        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "", List.of());
     }
 
     /** A copy of a runbook that is older than the hooks would reboot a node that is still in its load balancer. */

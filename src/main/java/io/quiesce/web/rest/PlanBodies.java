@@ -14,10 +14,12 @@ final class PlanBodies {
 
     /** The sentences of a view, each with the text that it goes into. */
     private static final List<Map.Entry<String, String>> NOTES = List.of(
+            Map.entry("irreversible", "%s"),
             Map.entry("others", "%s"),
             Map.entry("from", "%s"),
             Map.entry("agreedBy", "The plan has changed since %s approved it."),
-            Map.entry("drainLimit", "You are asked again if something fails, or if a wait takes longer than %s."));
+            Map.entry("drainLimit", "You are asked again if something fails, or if a wait takes longer than %s."),
+            Map.entry("stallLimit", "You are asked earlier if a wait makes no progress for %s."));
 
     private PlanBodies() {}
 

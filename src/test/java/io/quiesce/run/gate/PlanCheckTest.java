@@ -77,7 +77,7 @@ class PlanCheckTest {
     }
 
     private void plan() {
-        planHash = new NewPlans(plans, drawn)
+        planHash = new NewPlans(plans, drawn, PlanFixtures.DRAINS)
                 .keep(
                         RUN,
                         new OffPlan("test-ovs", "off", List.of(), List.of()),

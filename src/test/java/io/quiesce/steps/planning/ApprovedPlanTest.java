@@ -36,7 +36,7 @@ class ApprovedPlanTest {
 
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn);
+    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
     private final PlanCheck check =
             PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> this.planHash, (run, given) -> this.drawn);
 
@@ -108,8 +108,8 @@ class ApprovedPlanTest {
 
         assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
         assertThat(shown.view().at("/steps/1").toString())
-                .isEqualTo("{\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
-                        + " (after: Approve plan; forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
+                .isEqualTo("{\"order\":2,\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
+                        + " (forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
         assertThat(plans.of(RUN).orElseThrow().document().findings()).hasSize(2);
     }

@@ -67,7 +67,7 @@ class DrawnPlanTest {
 
         assertThat(plan.findings()).isEmpty();
         assertThat(plan.rows())
-                .extracting(DrawnRow::kind, DrawnRow::where, row -> row.description(false))
+                .extracting(DrawnRow::kind, DrawnRow::where, row -> row.description())
                 .containsExactly(
                         tuple(StepKind.read, "n1, n2, n3", "Look: read-only: count (Keep the answer as = osds)"),
                         tuple(

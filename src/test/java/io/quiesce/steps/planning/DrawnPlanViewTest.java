@@ -13,9 +13,12 @@ import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.run.plan.RowMark;
 import io.quiesce.run.plan.RowStatus;
+import io.quiesce.run.plan.StepPosition;
 import io.quiesce.run.step.PlanSurvey;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -54,13 +57,19 @@ class DrawnPlanViewTest {
     }
 
     @Test
-    void putsWhatHasRunBeforeTheStepsOfAStack() {
-        List<PlanRow> steps = DrawnPlanView.addTo(view(new PlannedAct("e1", "power off")), DRAWN)
-                .steps();
+    void followsTheDiagramAndIgnoresAStepOnAFailurePath() {
+        List<StepPosition> sequence = List.of(
+                new StepPosition(List.of("Task_Undo"), "start", true),
+                new StepPosition(List.of("Task_Stop"), "stop", false),
+                new StepPosition(row("sync").details().path(), "runCommand", false),
+                new StepPosition(List.of("Task_Start"), "start", false));
+        DrawnPlan drawn = new DrawnPlan(List.of(row("sync")), List.of(), Map.of(), Set.of(), Map.of(), "", sequence);
+        PlanView ofStack = view(
+                new PlannedAct("e1", "start web").doneBy("start"), new PlannedAct("e1", "stop db").doneBy("stop"));
 
-        assertThat(steps).extracting(PlanRow::order).containsExactly(null, 1, null, null, null);
-        assertThat(steps.get(0).what()).contains("uptime");
-        assertThat(steps.get(2).drawn()).extracting(DrawnStep::after).isEqualTo("Flush volumes");
+        assertThat(DrawnPlanView.addTo(ofStack, drawn).steps())
+                .extracting(PlanRow::order, PlanRow::what)
+                .containsExactly(tuple(1, "stop db"), tuple(2, "Do: sync"), tuple(3, "start web"));
     }
 
     @Test
@@ -73,7 +82,7 @@ class DrawnPlanViewTest {
                 .mapToObj(number -> new Guest("e1", number == 207 ? name : "vm" + number, "running", "no"))
                 .toList();
         NewPlans approved =
-                new NewPlans(PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), (run, given) -> DRAWN);
+                new NewPlans(PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), (run, given) -> DRAWN, PlanFixtures.DRAINS);
         PlanSurvey survey = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
         return approved.keep("run", new PlanFixtures.StopPlan("web", List.of()), survey, view().withGuests(guests))
                 .hash();

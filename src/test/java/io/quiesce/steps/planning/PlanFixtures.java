@@ -19,10 +19,12 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.support.Stacks;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,9 @@ public final class PlanFixtures {
     public static final Cluster TEST_OVS = cluster("test-ovs");
 
     public static final DrawnPlan NOTHING_DRAWN = new DrawnPlan(List.of(), List.of());
+
+    public static final DrainSettings DRAINS =
+            new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ZERO);
 
     static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 

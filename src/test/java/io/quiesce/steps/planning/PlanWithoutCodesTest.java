@@ -43,7 +43,7 @@ class PlanWithoutCodesTest {
 
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final NewPlans approved = new NewPlans(plans, NOTHING);
+    private final NewPlans approved = new NewPlans(plans, NOTHING, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> HASH, NOTHING);
 
     @BeforeEach

@@ -52,7 +52,7 @@ class RenewOldPlanTest {
     private final Plans plans = PlansInMemory.plans(database, clock);
     private final NodeMachines machines = PlansInMemory.machines(database, clock);
 
-    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn);
+    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
 
     private final Look look = new Look();
     private final StepContext context = new StepContext(

@@ -171,7 +171,7 @@ class ShippedDifferencesTest {
                 new Drawing("x").change("stop", "before", "ok-to-stop"), new Drawing("x").change("stop", "before", ""));
 
         assertThat(plan.marked()).singleElement().satisfies(row -> {
-            assertThat(row.description(false)).startsWith("[removed, does not run]");
+            assertThat(row.description()).startsWith("[removed, does not run]");
             assertThat(row.what()).isEqualTo("ok-to-stop");
             assertThat(row.covers(row)).isFalse();
         });

@@ -65,7 +65,7 @@ class WholePlanPropertyIT {
 
     /** Tracks the rows at which a reader of the plan could be after each command. */
     private static void assertFollows(List<DrawnRow> plan, List<String> sent) {
-        String shown = plan.stream().map(row -> row.description(false)).collect(Collectors.joining("\n"));
+        String shown = plan.stream().map(row -> row.description()).collect(Collectors.joining("\n"));
         Set<Integer> possible = Set.of(START);
         for (String line : sent) {
             Set<Integer> before = possible;

@@ -69,7 +69,7 @@ class EditedShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
         StoryRun.Question approval = approval(run);
         String plan = approval.shows("planView").toString();
-        assertThat(plan).contains(": sync (after: Recheck plan if old; in parallel: branch 2 of 2 from 'Fork_");
+        assertThat(plan).contains(": sync (in parallel: branch 2 of 2 from 'Fork_");
         new ShownFindings(plan).assertHas(VPoolCode.LEFT_OUT).assertHas(LeaveOutCode.NODE_UP);
         approval.refuses(
                         "operator",

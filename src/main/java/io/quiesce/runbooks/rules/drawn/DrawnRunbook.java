@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules.drawn;
 
 import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.plan.StepPosition;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.StackFiles;
@@ -21,13 +22,15 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  * @param shippedActs the acts that it would have if each process and each script with a shipped name were the shipped one
  * @param differences one for each edited process that has a shipped id
  * @param editedScripts the names of the scripts and used files that differ from the shipped ones
+ * @param sequence all its service tasks, in execution order
  */
 public record DrawnRunbook(
         Outline outline,
         List<DrawnAct> shippedActs,
         List<DiagramDifference> differences,
         StackFiles stackFiles,
-        List<String> editedScripts) {
+        List<String> editedScripts,
+        List<StepPosition> sequence) {
 
     /** Calls within calls multiply, so a few small files could list millions. A list ends with one act too many. */
     public static final int MAX_ACTS = 5000;
@@ -57,13 +60,14 @@ public record DrawnRunbook(
         StackFiles stackFiles = new StackFiles(scripts, shippedScripts);
         Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents, scripts);
         List<String> editedScripts = editedScripts(outline, shippedScripts);
+        List<StepPosition> sequence = StepSequence.collect(runbook, contents.diagrams());
         List<Diagram> edited = Optional.ofNullable(contents.diagrams().get(runbook)).stream()
                 .flatMap(diagram -> contents.reachedFrom(diagram).stream())
                 .filter(diagram -> shippedFiles.containsKey(fileOf(diagram.id())))
                 .filter(diagram -> !Objects.equals(shippedFiles.get(fileOf(diagram.id())), files.get(diagram.file())))
                 .toList();
         if (edited.isEmpty() && editedScripts.isEmpty()) {
-            return new DrawnRunbook(outline, outline.acts(), List.of(), stackFiles, List.of());
+            return new DrawnRunbook(outline, outline.acts(), List.of(), stackFiles, List.of(), sequence);
         }
         Map<String, Diagram> restored = new HashMap<>(contents.diagrams());
         // an original may call phases that the edited copy has dropped
@@ -82,7 +86,7 @@ public record DrawnRunbook(
                 .flatMap(copy -> DiagramDifference.between(restored.getOrDefault(copy.id(), copy), copy).stream())
                 .toList();
         Outline shipped = ActCollector.collect(runbook, restored, contents, scripts.replacedBy(shippedScripts));
-        return new DrawnRunbook(outline, shipped.acts(), differences, stackFiles, editedScripts);
+        return new DrawnRunbook(outline, shipped.acts(), differences, stackFiles, editedScripts, sequence);
     }
 
     /** Returns the scripts of its deployment. */

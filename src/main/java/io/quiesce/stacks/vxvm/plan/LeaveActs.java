@@ -23,36 +23,38 @@ public final class LeaveActs {
     public static List<PlannedAct> of(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>(haltingActs(plan, applications));
-        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait));
+        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait).doneBy("sampleOpenVolumes"));
         for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point())
-                    .sending(() -> Mounts.primaryLine(primary.point())));
+                    .sending(() -> Mounts.primaryLine(primary.point())).doneBy("unmountFileSystems"));
         }
-        MountOrder.leaving(plan).forEach(step -> acts.add(unmounting(node, step)));
+        MountOrder.leaving(plan).forEach(step -> acts.add(unmounting(node, step).doneBy("unmountFileSystems")));
         acts.add(new PlannedAct(node, "check that every volume of every shared disk group is closed")
-                .ofKind(StepKind.check));
+                .ofKind(StepKind.check).doneBy("proveVolumesClosed"));
         if (!plan.newMaster().isEmpty()) {
             acts.add(new PlannedAct(plan.newMaster(), "take over the master role")
-                    .sending(() -> "vxclustadm setmaster ‹host name of %s›".formatted(plan.newMaster())));
+                    .sending(() -> "vxclustadm setmaster ‹host name of %s›".formatted(plan.newMaster())).doneBy("handOverMaster"));
         }
         boolean isByVcs = plan.actor() == Actor.VCS;
         String how = isByVcs ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
         acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how))
+                .doneBy("leaveCluster")
+                .asIrreversible()
                 .sending(() -> isByVcs
                         ? GroupCommand.offline(plan.cvmGroup(), plan.host()).line()
                         : Clustering.STOP_NODE));
         String survivors = String.join(", ", plan.survivors());
         acts.add(new PlannedAct(survivors, "confirm that %s has left the cluster".formatted(node))
-                .ofKind(StepKind.check));
+                .ofKind(StepKind.check).doneBy("verifyLeave"));
         return List.copyOf(acts);
     }
 
     public static List<PlannedAct> haltingActs(LeavePlan plan, List<Application> applications) {
         Stream<PlannedAct> groups = GroupRequest.leaving(plan.moves(), plan.host(), false).stream()
-                .map(request -> of(plan.node(), request));
+                .map(request -> of(plan.node(), request).doneBy("haltServiceGroups"));
         Stream<PlannedAct> others = plan.applications().stream()
                 .map(name ->
-                        withLine(new PlannedAct(plan.node(), "stop " + name), name, applications, Application::halt));
+                        withLine(new PlannedAct(plan.node(), "stop " + name), name, applications, Application::halt).doneBy("haltOtherApplications"));
         return Stream.concat(groups, others).toList();
     }
 

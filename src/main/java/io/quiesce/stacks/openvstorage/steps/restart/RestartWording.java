@@ -69,19 +69,19 @@ final class RestartWording {
         SwitchOnRows switchOn = new SwitchOnRows(table, cluster, states, isShort);
         switchOn.add(plan.backends(), "backend", "its disks are mounted");
         plan.masters().forEach(node -> switchOn.add(List.of(node), "master", "an Arakoon process runs"));
-        table.nextNumber();
+        table.nextStep("startRabbitMq");
         plan.masters()
                 .forEach(node -> table.add(
                         node, "master", change, "start RabbitMQ if it does not run", ShownCommands.START_RABBITMQ));
         switchOn.add(plan.extras(), "extra", "it answers");
-        table.nextNumber();
+        table.nextStep("lookAtServices");
         table.add(
                 "all",
                 null,
                 change,
                 "wait for the backend, check services and vPools, start what is down",
                 ShownCommands.REPAIR);
-        table.nextNumber();
+        table.nextStep("startVirtualMachines");
         plan.machines().stream()
                 .collect(Collectors.groupingBy(
                         MachineToStart::node,
@@ -93,7 +93,7 @@ final class RestartWording {
                         change,
                         "start " + Naming.counted(guests.size(), "virtual machine"),
                         ShownCommands.virsh("start", guests)));
-        table.nextNumber();
+        table.nextStep("compareWithBefore");
         plan.toVerify()
                 .forEach(data -> table.add(
                         data.node().isEmpty() ? "all" : data.node(),
@@ -109,7 +109,7 @@ final class RestartWording {
             NumberedRows table, Cluster cluster, Map<String, PresenceBeforeRestart> states, boolean isShort) {
 
         void add(List<String> nodes, String role, String goal) {
-            table.nextNumber();
+            table.nextStep("switchOnNodes:" + role + "s");
             for (String node : nodes) {
                 PresenceBeforeRestart state = states.get(node);
                 if (state == null || state.presence() != NodePresence.UP) {

@@ -42,22 +42,26 @@ final class ShutdownWording {
         ShutdownPlan plan = surveyed.plan();
         String node = plan.server();
         NumberedRows table = new NumberedRows();
+        table.nextStep("askVirtualMachinesToStop");
         List<String> guests = plan.machines().stream().map(MachineToStop::name).toList();
         addRow(table, node, "stop ", guests, ShownCommands.virsh("shutdown", guests));
+        table.nextStep("beginFlush");
         addRow(
                 table,
                 node,
                 "flush its volumes of ",
                 plan.pools().stream().map(PoolToFlush::vpool).toList(),
                 ShownCommands.FLUSH);
+        table.nextStep("lookAtServices");
         table.add("all", null, change, RebootPlan.CHECK, ShownCommands.REPAIR);
-        table.nextNumber();
+        table.nextStep("startVirtualMachines");
         addRow(
                 table,
                 node,
                 "start ",
                 reboot.guestsToStart(plan),
                 ShownCommands.virsh("start", reboot.guestsToStart(plan)));
+        table.nextStep("waitUntilAsBefore");
         table.add("all", null, StepKind.wait, "wait until the transaction logs are in sync");
         return PlanView.of(lease, "reboot %s of %s".formatted(node, plan.cluster()), table.rows(), surveyed.findings())
                 .withOthers(fateOfOtherNodes(lease, plan))
@@ -85,6 +89,7 @@ final class ShutdownWording {
     private static List<PlanRow> steps(ShutdownPlan plan) {
         Map<String, String> roles = roles(plan);
         NumberedRows table = new NumberedRows();
+        table.nextStep("askVirtualMachinesToStop");
         plan.machines().stream()
                 .collect(Collectors.groupingBy(
                         MachineToStop::node,
@@ -96,15 +101,15 @@ final class ShutdownWording {
                         change,
                         "stop " + Naming.counted(guests.size(), "virtual machine"),
                         ShownCommands.virsh("shutdown", guests)));
-        table.nextNumber();
+        table.nextStep("beginFlush");
         plan.pools().stream()
                 .filter(pool -> !pool.volumes().isEmpty())
                 .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
                 .forEach((node, pools) ->
                         table.add(node, roles.get(node), change, flushText(pools), ShownCommands.FLUSH));
-        addPowerOff(table, plan.extras(), roles);
+        addPowerOff(table, powerOffStep(plan, "extras"), plan.extras(), roles);
         for (NodeToPowerOff master : plan.masters()) {
-            table.nextNumber();
+            table.nextStep(powerOffStep(plan, "masters"));
             table.add(
                     master.node(),
                     roles.get(master.node()),
@@ -112,13 +117,18 @@ final class ShutdownWording {
                     "power off after the nodes above are off",
                     ShownCommands.POWER_OFF);
         }
-        addPowerOff(table, plan.backends(), roles);
+        addPowerOff(table, powerOffStep(plan, "backend"), plan.backends(), roles);
         return table.rows();
     }
 
-    private static void addPowerOff(NumberedRows table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
+    private static String powerOffStep(ShutdownPlan plan, String group) {
+        return "powerOffNodes:" + (plan.ofOneServer() ? "server" : group);
+    }
+
+    private static void addPowerOff(
+            NumberedRows table, String step, List<NodeToPowerOff> nodes, Map<String, String> roles) {
         String what = nodes.size() == 1 ? "power off" : "power off, all at the same time";
-        table.nextNumber();
+        table.nextStep(step);
         nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what, ShownCommands.POWER_OFF));
     }
 

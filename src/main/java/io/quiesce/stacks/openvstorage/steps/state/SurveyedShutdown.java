@@ -91,15 +91,6 @@ public record SurveyedShutdown(
         return reboot == null ? plan.acts() : reboot.acts(plan);
     }
 
-    /** The rows for the health check and the transaction logs, and one for all guests. */
-    @Override
-    public int actsAfterReboot() {
-        if (reboot == null) {
-            return 0;
-        }
-        return reboot.guestsToStart(plan).isEmpty() ? 2 : 3;
-    }
-
     @Override
     public boolean mayChange(String bean, String node) {
         return switch (bean) {

@@ -22,7 +22,7 @@ final class RebootActs {
         }
         acts.add(new PlannedAct(node, "stop CFS if it runs").sending(() -> GabClients.STOP_CFS));
         acts.add(new PlannedAct(node, "verify that GAB ports f, h, u, v and w are closed").ofKind(StepKind.check));
-        return acts;
+        return acts.stream().map(act -> act.doneBy("closeGabPorts")).toList();
     }
 
     static List<PlannedAct> after(LeavePlan plan, LeaveRecord earlier, List<Application> applications) {

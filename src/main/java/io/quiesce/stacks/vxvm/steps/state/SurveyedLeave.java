@@ -69,11 +69,6 @@ public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean rebo
                 : LeaveActs.of(plan, applications);
     }
 
-    @Override
-    public int actsAfterReboot() {
-        return reboots ? RebootActs.after(plan, earlier, List.of()).size() : 0;
-    }
-
     /** The other steps move groups, primaries and the master, and so send changes to the remaining members too. */
     @Override
     public boolean mayChange(String bean, String node) {

@@ -30,7 +30,7 @@ class SurveyedLeaveTest {
         List<PlannedAct> acts = reboot.acts();
 
         assertThat(reboot.hash()).isNotEqualTo(plan.hash());
-        assertThat(acts.subList(acts.size() - reboot.actsAfterReboot(), acts.size()))
+        assertThat(acts.stream().dropWhile(act -> !"waitForRecovery".equals(act.step())))
                 .extracting(PlannedAct::what)
                 .containsExactly(
                         "wait until no recovery is in progress",
