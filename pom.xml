@@ -449,6 +449,10 @@
           <include>stack/*.form</include>
         </includes>
       </resource>
+      <resource>
+        <directory>.camunda/element-templates</directory>
+        <targetPath>element-templates</targetPath>
+      </resource>
     </resources>
     <plugins>
       <!-- the manual and the files that it links to; as a plain resource, IDEs would take the whole project for one -->

@@ -72,13 +72,13 @@ public enum WorkGroup {
             new Grant(Resources.AUTHORIZATION, ANY, READ)),
 
     /**
-     * Changes and deploys diagrams and forms, and sees on the front page which files are not deployed. Neither starts
-     * nor sees runs. A deployed diagram can run any command on the hosts, unless a second person must
+     * Changes and deploys diagrams and forms, and sees on the front page which files are not deployed. Has no right
+     * on runs in the engine: plan-only runs go through our own routes. A deployed diagram can run any command on the hosts, unless a second person must
      * release it. An editor may not delete a deployment, which would delete runs and their history with it.
      */
     EDITOR(
             "Editors",
-            "deploy runbooks, see no runs",
+            "deploy runbooks, start plan-only runs",
             new Grant(Resources.APPLICATION, "cockpit", ACCESS),
             new Grant(Resources.DEPLOYMENT, ANY, READ, CREATE),
             new Grant(Resources.PROCESS_DEFINITION, ANY, READ),

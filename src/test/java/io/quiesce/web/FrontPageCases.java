@@ -30,7 +30,7 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</a>");
         assertThat(front.body())
                 .doesNotContain(run, "the true reason", "no broom", "Ask somebody", "olga", "ovs-lab")
-                .doesNotContain("href=\"/runs", "/camunda/app/tasklist/");
+                .doesNotContain("href=\"/runs/", "/camunda/app/tasklist/");
     }
 
     @Test

@@ -59,8 +59,7 @@ interface RunPageCases extends TidyUpRuns {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/runs",
-                "/runs.csv",
+                "/runs/refused",
                 "/runs/%s",
                 "/runs/%s/live",
                 "/runs/%s/events",

@@ -99,6 +99,7 @@ class AccessConfiguration {
         "/audit.csv",
         "/audit.json",
         "/releases/**",
+        "/runbooks/**",
         "/holds/**",
         "/bar",
         "/manual/**",

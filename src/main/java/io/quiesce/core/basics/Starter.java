@@ -18,6 +18,9 @@ public final class Starter {
     /** A further group for that, if two people have approved the shutdown in advance. */
     public static final String IN_ADVANCE = "an approval in advance";
 
+    /** The group in which Quiesce starts a plan-only run for an editor. */
+    public static final String EDITOR_PLAN = "an editor's plan";
+
     private Starter() {}
 
     public static boolean isAutomatic(String name) {

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  */
 public record ApprovalRules(boolean secondPerson, List<Reservation> reservations) {
 
+    /** The group by which the rules let the timer of a diagram start runs. */
+    public static final List<String> TIMER_GROUPS = List.of("timer");
+
     /** Administrators can join any group. A power failure cannot wait for one. */
     private static final Set<String> EXEMPT = Set.of("administrator", "camunda-admin", Starter.POWER_FAILURE);
 
@@ -54,6 +57,19 @@ public record ApprovalRules(boolean secondPerson, List<Reservation> reservations
                 .findFirst()
                 .map(unmet -> "Only members of %s may %s on %s."
                         .formatted(String.join(" or ", unmet.groups()), right.activity(), unmet.cluster()));
+    }
+
+    /**
+     * Returns why an editor may not start a plan-only run; empty if they may. Such a run sends the editor's read-only
+     * commands, so it is allowed only where the editor could have a timer send them without anybody else.
+     */
+    public Optional<String> editorPlanRefusal(String clusterOrSite) {
+        if (secondPerson) {
+            return Optional.of("%s requires a second person, so editors cannot start a plan-only run there. Ask an operator."
+                    .formatted(clusterOrSite));
+        }
+        return refusal(ClusterRight.START, TIMER_GROUPS)
+                .map(why -> why + " Editors can start a plan-only run only if approval.start includes 'timer'.");
     }
 
     /** Says who may answer a task of these candidate groups; empty if the task names none and the rules do not either. */

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.readonly;
 
+import io.quiesce.core.basics.Starter;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -49,6 +50,14 @@ public final class ReadOnlyStarts {
         Map<String, Object> all = new HashMap<>(variables);
         all.put(PLAN_ONLY, true);
         return start(runbook, all, person);
+    }
+
+    /** Like {@link #planOnly}, for an editor. The run's first step checks that its cluster allows that. */
+    public String planOnlyForEditor(String runbook, Map<String, Object> variables, String editor) {
+        Map<String, Object> all = new HashMap<>(variables);
+        all.put(PLAN_ONLY, true);
+        return new Respondent(editor, List.of("operator", Starter.EDITOR_PLAN))
+                .acts(identity.getObject(), () -> versions.start(runbook, all));
     }
 
     /** Like {@link #planOnly}, for a status runbook. */

@@ -4,6 +4,7 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.run.approval.ApprovalRules;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.run.approval.Hold;
 import io.quiesce.run.approval.Holds;
@@ -21,9 +22,6 @@ import org.springframework.stereotype.Component;
 /** Refuses a start for the groups of its cluster, or for a hold. Neither stops the shutdown for a power failure. */
 @Component
 final class StartRights {
-
-    /** The group by which the approval rules let the timer of a diagram start runs. */
-    private static final String TIMERS = "timer";
 
     private final ClusterRules rules;
     private final Holds holds;
@@ -46,12 +44,22 @@ final class StartRights {
             Lease lease,
             Optional<ReadOnlyRun.Kind> readOnly,
             Optional<ChildRun> child) {
+        if (starter.groups().contains(Starter.EDITOR_PLAN)) {
+            // the diagram may have replaced the cluster that the editor asked for
+            Optional<String> refusal = readOnly.equals(Optional.of(ReadOnlyRun.Kind.PLAN_ONLY))
+                    ? rules.of(lease.cluster()).editorPlanRefusal(lease.cluster())
+                    : Optional.of("Editors may start only plan-only runs.");
+            refusal.ifPresent(why -> {
+                throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
+            });
+            return;
+        }
         // a child has the right of its parent; its approval is checked anew
         if (child.isEmpty()
                 && !readOnly.equals(Optional.of(ReadOnlyRun.Kind.STATUS))
                 && !starter.name().equals(Starter.SCHEDULE)
                 && !starter.name().equals(Starter.QUIESCE)) {
-            Collection<String> groups = starter.name().equals(Starter.TIMER) ? List.of(TIMERS) : starter.groups();
+            Collection<String> groups = starter.name().equals(Starter.TIMER) ? ApprovalRules.TIMER_GROUPS : starter.groups();
             rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
                 throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
             });

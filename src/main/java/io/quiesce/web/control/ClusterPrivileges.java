@@ -69,6 +69,7 @@ public final class ClusterPrivileges {
                 right -> rules.of(cluster).refusal(right, visitor.groups());
         return switch (privilege) {
             case START, ASK_IN_ADVANCE -> lacks.apply(ClusterRight.START);
+            case PLAN_AS_EDITOR -> rules.of(cluster).editorPlanRefusal(cluster);
             case ABORT, STEER_SERIES, RETRY -> lacks.apply(ClusterRight.ABORT);
             case HOLD -> lacks.apply(ClusterRight.ANSWER);
             // for both people of an approval in advance
@@ -94,6 +95,13 @@ public final class ClusterPrivileges {
     /** Returns why a visitor whose role may start runs cannot start one here; empty for everybody else. */
     public String whyNoStart(Visitor visitor, String cluster) {
         return visitor.mayStart() ? refusal(visitor, Privilege.START, cluster).orElse("") : "";
+    }
+
+    /** Returns the privilege that decides whether this visitor may start a plan-only run here. */
+    public Privilege neededToPlan(Visitor visitor, String cluster) {
+        return visitor.has(Privilege.PLAN_AS_EDITOR) && !mayStart(visitor, cluster)
+                ? Privilege.PLAN_AS_EDITOR
+                : Privilege.START;
     }
 
     public boolean mayHold(Visitor visitor, String cluster) {

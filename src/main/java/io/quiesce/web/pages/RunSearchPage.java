@@ -14,6 +14,7 @@ import io.quiesce.web.overview.RunTones;
 import io.quiesce.web.search.RunQuery;
 import io.quiesce.web.search.RunSearch;
 import io.quiesce.web.search.RunSearch.PageOfRuns;
+import io.quiesce.web.visitor.Visitor;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -66,10 +67,10 @@ final class RunSearchPage {
 
     /** Shows the search results. For an invalid query, shows the error and keeps the input in the form. */
     @GetMapping("/runs")
-    String list(@RequestParam Map<String, String> parameters, Model model, HttpServletResponse response) {
+    String list(@RequestParam Map<String, String> parameters, Model model, Visitor visitor, HttpServletResponse response) {
         try {
             RunQuery query = RunQuery.of(parameters, zone);
-            PageOfRuns found = search.find(query);
+            PageOfRuns found = search.find(query, visitor);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
             model.addAttribute("tones", tones.of(found.runs()));
@@ -106,9 +107,10 @@ final class RunSearchPage {
     void csv(
             @RequestParam Map<String, String> parameters,
             @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accepted,
+            Visitor visitor,
             HttpServletResponse response)
             throws IOException {
-        List<String> ids = search.all(RunQuery.of(parameters, zone), MAX_IN_A_FILE);
+        List<String> ids = search.all(RunQuery.of(parameters, zone), visitor, MAX_IN_A_FILE);
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,

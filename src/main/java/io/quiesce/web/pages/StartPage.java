@@ -5,19 +5,21 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.approval.Holds;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.control.NextRunStarter;
+import io.quiesce.web.control.PlanOnlyStarter;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.releasing.ReleaseDesk;
+import io.quiesce.web.starting.GivenValues;
 import io.quiesce.web.starting.StartForm;
 import io.quiesce.web.starting.StartFormReader;
-import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,6 +42,7 @@ final class StartPage {
     private final ReleaseDesk releases;
     private final ClusterPrivileges privileges;
     private final Holds holds;
+    private final PlanOnlyStarter plans;
 
     StartPage(
             StartableRunbooks startable,
@@ -48,7 +51,8 @@ final class StartPage {
             NextRunStarter starter,
             ReleaseDesk releases,
             ClusterPrivileges privileges,
-            Holds holds) {
+            Holds holds,
+            PlanOnlyStarter plans) {
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
@@ -56,38 +60,49 @@ final class StartPage {
         this.releases = releases;
         this.privileges = privileges;
         this.holds = holds;
+        this.plans = plans;
     }
 
     @GetMapping("/start/{key}")
     ModelAndView show(@PathVariable String key, @RequestParam Map<String, String> query, Visitor visitor) {
         String cluster = query.getOrDefault(StartForm.CLUSTER, "");
-        privileges.require(visitor, Privilege.START, cluster);
+        privileges.require(visitor, privileges.neededToPlan(visitor, cluster), cluster);
+        boolean planOnly = isPlanOnly(query, visitor, cluster);
         StartableRunbook runbook = runbook(key, cluster);
         Map<String, String> given = new HashMap<>(query);
         given.keySet().retainAll(PREFILLED);
         return forms.read(key, cluster, given)
-                .map(form -> page(runbook, form))
-                .orElseGet(() -> inTasklist(key, cluster));
+                .map(form -> page(runbook, form, planOnly))
+                .orElseGet(() -> inTasklist(key, cluster, planOnly));
     }
 
     /** Leads to the new run. A refused start shows the form again, with the reason and all that was typed. */
     @PostMapping("/start/{key}")
     ModelAndView start(@PathVariable String key, @RequestParam Map<String, String> sent, Visitor visitor) {
         String cluster = sent.getOrDefault(StartForm.CLUSTER, "");
-        privileges.require(visitor, Privilege.START, cluster);
+        privileges.require(visitor, privileges.neededToPlan(visitor, cluster), cluster);
+        boolean planOnly = isPlanOnly(sent, visitor, cluster);
         StartableRunbook runbook = runbook(key, cluster);
         Optional<StartForm> form = forms.read(key, cluster, Map.of());
         if (form.isEmpty()) {
-            return inTasklist(key, cluster);
+            return inTasklist(key, cluster, planOnly);
         }
         try {
-            return new ModelAndView(
-                    "redirect:/runs/" + starter.start(key, form.get().variables(sent)));
+            Map<String, @Nullable Object> values = form.get().variables(sent);
+            String runId = planOnly
+                    ? plans.start(visitor, key, cluster, GivenValues.variables(values))
+                    : starter.start(key, values);
+            return new ModelAndView("redirect:/runs/" + runId);
         } catch (RequestRefused refused) {
-            ModelAndView page = page(runbook, form.get().filledWith(sent)).addObject("refusal", refused.sentence());
+            ModelAndView page = page(runbook, form.get().filledWith(sent), planOnly).addObject("refusal", refused.sentence());
             page.setStatus(HttpStatusCode.valueOf(refused.status()));
             return page;
         }
+    }
+
+    /** An editor can only plan. Others ask for that with a parameter that no field of a form can be named like. */
+    private boolean isPlanOnly(Map<String, String> parameters, Visitor visitor, String cluster) {
+        return parameters.containsKey("plan-only") || !privileges.mayStart(visitor, cluster);
     }
 
     /** @throws RequestRefused if the cluster is unknown, or the runbook is not one of its stack */
@@ -100,7 +115,7 @@ final class StartPage {
                 .orElseThrow();
     }
 
-    private ModelAndView page(StartableRunbook runbook, StartForm form) {
+    private ModelAndView page(StartableRunbook runbook, StartForm form, boolean planOnly) {
         return new ModelAndView(
                         "start",
                         Map.of(
@@ -110,11 +125,17 @@ final class StartPage {
                                 form,
                                 "rule",
                                 releases.beforeStart(runbook.key(), form.cluster())))
+                .addObject("planOnly", planOnly)
                 .addObject("hold", holds.all().get(form.cluster()));
     }
 
     /** Both names are known ones by now, and need no escaping. */
-    private static ModelAndView inTasklist(String key, String cluster) {
+    private static ModelAndView inTasklist(String key, String cluster, boolean planOnly) {
+        if (planOnly) {
+            throw RequestRefused.wrong(
+                    "This page cannot show the start form of %s. Use the command 'quiesce plan' for a plan-only run."
+                            .formatted(key));
+        }
         return new ModelAndView(
                 "redirect:/camunda/app/tasklist/default/#/?processStart=%s&cluster=%s".formatted(key, cluster));
     }

@@ -101,8 +101,8 @@ final class FollowApi {
                 @Parameter(name = "page", in = QUERY, description = "From 1.", schema = @Schema(type = "integer"))
             })
     @GetMapping(Routes.RUNS)
-    RunPage listRuns(@Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
-        PageOfRuns found = search.find(RunQuery.of(parameters, zone));
+    RunPage listRuns(@Parameter(hidden = true) @RequestParam Map<String, String> parameters, Visitor visitor) {
+        PageOfRuns found = search.find(RunQuery.of(parameters, zone), visitor);
         return new RunPage(entries.of(found.runs()), found.page(), found.hasNext());
     }
 

@@ -10,6 +10,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.forms.FormField;
+import io.quiesce.web.control.PlanOnlyStarter;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.starting.GivenValues;
@@ -48,6 +49,7 @@ final class StartApi {
     private final FurtherFields diagrams;
     private final RuntimeService runtime;
     private final RunEntries entries;
+    private final PlanOnlyStarter plans;
 
     StartApi(
             Inventory inventory,
@@ -56,7 +58,8 @@ final class StartApi {
             StartFormReader forms,
             FurtherFields diagrams,
             RuntimeService runtime,
-            RunEntries entries) {
+            RunEntries entries,
+            PlanOnlyStarter plans) {
         this.inventory = inventory;
         this.startable = startable;
         this.buttons = buttons;
@@ -64,6 +67,7 @@ final class StartApi {
         this.diagrams = diagrams;
         this.runtime = runtime;
         this.entries = entries;
+        this.plans = plans;
     }
 
     @Operation(summary = "List the runbooks of a cluster or a site, with their start variables.")
@@ -87,7 +91,10 @@ final class StartApi {
     @PostMapping(path = Routes.RUNS, consumes = MediaType.APPLICATION_JSON_VALUE)
     @ResponseStatus(HttpStatus.CREATED)
     RunEntry startRun(@RequestBody StartRequest request, Visitor visitor) {
-        visitor.require(Privilege.START);
+        boolean planOnly = Boolean.TRUE.equals(request.planOnly());
+        if (!planOnly || !visitor.has(Privilege.PLAN_AS_EDITOR)) {
+            visitor.require(Privilege.START);
+        }
         String runbook = required("runbook", request.runbook());
         String cluster = required("cluster", request.cluster());
         buttons.require(cluster, new Remedy(runbook, null), startable.runbooks());
@@ -100,19 +107,15 @@ final class StartApi {
         Map<String, @Nullable Object> values =
                 GivenValues.completed(fields(runbook, cluster).orElse(List.of()), given);
         values.put(StartForm.CLUSTER, cluster);
-        if (Boolean.TRUE.equals(request.planOnly())) {
-            if (!diagrams.hasPlan(runbook)) {
-                throw RequestRefused.wrong("The runbook '%s' has no plan. Nothing was started.".formatted(runbook));
-            }
-            values.put(PLAN_ONLY, true);
+        if (planOnly && !diagrams.hasPlan(runbook)) {
+            throw RequestRefused.wrong("The runbook '%s' has no plan. Nothing was started.".formatted(runbook));
         }
-        return entries.of(start(runbook, values));
-    }
-
-    private String start(String runbook, Map<String, @Nullable Object> values) {
+        Map<String, Object> variables = GivenValues.variables(values);
         try {
-            return runtime.startProcessInstanceByKey(runbook, GivenValues.variables(values))
-                    .getId();
+            return entries.of(
+                    planOnly
+                            ? plans.start(visitor, runbook, cluster, variables)
+                            : runtime.startProcessInstanceByKey(runbook, variables).getId());
         } catch (AuthorizationException noRight) {
             throw RequestRefused.notAllowed("You may not start this runbook.").asRecorded();
         }

@@ -2,9 +2,11 @@ package io.quiesce.web.search;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.record.transcript.Words;
+import io.quiesce.run.row.OwnPlanRuns;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.web.evidence.Evidence;
+import io.quiesce.web.visitor.Visitor;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -65,6 +67,14 @@ final class RunConditions {
         query.state().ifPresent(state -> add("p.state = ?", state.name()));
         query.from().ifPresent(from -> add("p.started_at >= ?", from.atOffset(ZoneOffset.UTC)));
         query.to().ifPresent(to -> add("p.started_at < ?", to.atOffset(ZoneOffset.UTC)));
+    }
+
+    /** Narrows the search to the runs that this visitor may read. */
+    RunConditions visibleTo(Visitor visitor) {
+        if (!visitor.mayView()) {
+            add(OwnPlanRuns.CONDITION, visitor.person());
+        }
+        return this;
     }
 
     String select() {

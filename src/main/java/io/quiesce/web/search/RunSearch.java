@@ -4,6 +4,7 @@ import io.quiesce.record.transcript.Words;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
+import io.quiesce.web.visitor.Visitor;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,13 +50,13 @@ public final class RunSearch {
         }
     }
 
-    public PageOfRuns find(RunQuery query) {
+    public PageOfRuns find(RunQuery query, Visitor visitor) {
         int from = (query.page() - 1) * PER_PAGE;
         if (!wordRanges(query).isEmpty()) {
-            List<String> all = all(query, Math.max(from + PER_PAGE, COUNTED) + 1);
+            List<String> all = all(query, visitor, Math.max(from + PER_PAGE, COUNTED) + 1);
             return page(query, all.stream().skip(from).toList(), all.size());
         }
-        RunConditions conditions = new RunConditions(query);
+        RunConditions conditions = new RunConditions(query).visibleTo(visitor);
         List<String> ids =
                 ids(query, conditions, " offset " + from + " rows fetch first " + (PER_PAGE + 1) + " rows only");
         return page(query, ids, count(conditions));
@@ -73,7 +74,15 @@ public final class RunSearch {
 
     /** Returns the ids of the matching runs, in the query's sort order. */
     public List<String> all(RunQuery query, int atMost) {
-        RunConditions conditions = new RunConditions(query);
+        return all(query, new RunConditions(query), atMost);
+    }
+
+    /** Like {@link #all(RunQuery, int)}, among the runs that this visitor may read. */
+    public List<String> all(RunQuery query, Visitor visitor, int atMost) {
+        return all(query, new RunConditions(query).visibleTo(visitor), atMost);
+    }
+
+    private List<String> all(RunQuery query, RunConditions conditions, int atMost) {
         List<WordRange> words = wordRanges(query);
         return words.isEmpty()
                 ? ids(query, conditions, " fetch first " + atMost + " rows only")

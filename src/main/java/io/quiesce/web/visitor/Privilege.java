@@ -18,6 +18,8 @@ public enum Privilege {
             "auditor"),
     SEE_AUDIT("Only auditors and administrators may look at the audit log.", "auditor"),
     START("Only operators and administrators may start a run.", "operator"),
+    /** Includes reading those runs. Operators start plan-only runs with {@link #START}. */
+    PLAN_AS_EDITOR("Only operators, editors and administrators may start a plan-only run.", "editor"),
     ABORT("Only operators and administrators may abort a run.", "operator"),
     STEER_SERIES("Only operators and administrators may pause a series or skip its nodes.", "operator"),
     RETRY("Only operators and administrators may try again what is stuck.", "operator"),

@@ -38,6 +38,11 @@ public record Visitor(String person, Set<String> groups) {
         return has(Privilege.SEE_RUNS);
     }
 
+    /** An editor's list has only their own plan-only runs. */
+    public boolean mayListRuns() {
+        return mayView() || has(Privilege.PLAN_AS_EDITOR);
+    }
+
     public boolean mayStart() {
         return has(Privilege.START);
     }

@@ -21,17 +21,19 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver {
 
     private final IdentityService identity;
+    private final RunAccess runAccess;
 
-    Visitors(IdentityService identity) {
+    Visitors(IdentityService identity, RunAccess runAccess) {
         this.identity = identity;
+        this.runAccess = runAccess;
     }
 
-    /** Editors see no runs, but they may open the front page: it lists what is not deployed or released. */
+    /** Editors may open the front page: it lists what is not deployed or released. */
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(requiring(Privilege.SEE_FRONT_PAGE))
-                .addPathPatterns("/", "/releases/**", Routes.RELEASES + "/**");
-        registry.addInterceptor(requiring(Privilege.SEE_RUNS))
+                .addPathPatterns("/", "/runbooks/**", "/releases/**", Routes.RELEASES + "/**");
+        registry.addInterceptor(runAccess)
                 .addPathPatterns(
                         "/runs",
                         "/runs.csv",

@@ -22,14 +22,17 @@ final class RoleTable {
     enum Access {
         ALL,
         OWN,
+        /** Only an editor's own plan-only runs, which {@link EditorPlanStoriesIT} tries. */
+        PLAN,
         NONE;
 
         static Access of(String cell) {
             return switch (cell) {
                 case "yes" -> ALL;
                 case "own" -> OWN;
+                case "plan" -> PLAN;
                 case "–" -> NONE;
-                default -> throw new AssertionError("a cell is '%s', expected yes, own or –".formatted(cell));
+                default -> throw new AssertionError("a cell is '%s', expected yes, own, plan or –".formatted(cell));
             };
         }
     }
