@@ -25,10 +25,10 @@ export class CommandList {
   count = null;
   // Grows with each replace(), so that responses to earlier requests can be dropped.
   generation = 0;
-  runEndedAt = null;
 
   constructor(host, source) {
     this.source = source;
+    this.rows = new CommandRows(source);
     host.append(this.empty, this.list);
   }
 
@@ -38,20 +38,8 @@ export class CommandList {
     const all = [...this.known.values()].sort((one, other) => other.no - one.no);
     this.empty.hidden = all.length > 0;
     syncChildren(this.list, withRepeatsFolded(all), ([command]) => command.no, () => element('details'),
-      (details, [command, ...earlier]) => this.fill(details, command, earlier));
-  }
-
-  fill(details, command, earlier = []) {
-    const signature = `${command.outcome} ${command.ended} ${this.runEndedAt} ${earlier.length}`;
-    if (details.dataset.signature !== signature) {
-      details.dataset.signature = signature;
-      details.className = `q-command q-${tone(command)} ${command.change ? 'q-change' : 'q-read'}`;
-      details.dataset.no = command.no;
-      details.replaceChildren(this.summary(command, earlier.length + 1),
-        this.body(command, details.querySelector('.q-more')),
-        ...earlier.map(each => this.fill(element('details'), each)));
-    }
-    return details;
+      (details, [command, ...earlier]) => this.rows.fill(details, command, earlier.length + 1,
+        () => earlier.map(each => this.rows.fill(element('details'), each))));
   }
 
   replace(commands, count = null) {
@@ -77,7 +65,7 @@ export class CommandList {
       this.known.clear();
     }
     this.count = live.commandCount;
-    this.runEndedAt = live.run.ended ? Date.parse(live.run.ended) : null;
+    this.rows.runEndedAt = live.run.ended ? Date.parse(live.run.ended) : null;
     this.update(commands);
   }
 
@@ -94,12 +82,32 @@ export class CommandList {
     const { commands } = await this.source.commands(filter, bounds);
     return generation === this.generation ? commands : null;
   }
+}
 
-  // Updates the durations of the running commands.
-  tick() {
-    for (const details of this.list.querySelectorAll('.q-underway')) {
-      setText(details.querySelector('.q-took'), this.elapsedText(this.known.get(Number(details.dataset.no))));
+// Updates the durations of the running commands.
+export function tickCommands(root) {
+  root.querySelectorAll('.q-command.q-underway').forEach(details =>
+    setText(details.querySelector('.q-took'), duration(Math.max(0, Date.now() - Date.parse(details.dataset.sent)))));
+}
+
+// Draws a command as a row that unfolds.
+export class CommandRows {
+  runEndedAt = null;
+
+  constructor(source) {
+    this.source = source;
+  }
+
+  // repeats: builds what follows the output of a command that was sent several times
+  fill(details, command, times = 1, repeats = () => []) {
+    const signature = `${command.no} ${command.outcome} ${command.ended} ${this.runEndedAt} ${times}`;
+    if (details.dataset.signature !== signature) {
+      const input = details.dataset.no === String(command.no) ? details.querySelector('.q-more') : null;
+      Object.assign(details.dataset, { signature, no: command.no, sent: command.sent });
+      details.className = `q-command q-${command.cancelled ? 'cancelled' : tone(command)} ${command.change ? 'q-change' : 'q-read'}`;
+      details.replaceChildren(this.summary(command, times), this.body(command, input), ...(times > 1 ? repeats() : []));
     }
+    return details;
   }
 
   elapsedText(command) {
@@ -115,7 +123,7 @@ export class CommandList {
       element('span', { class: 'q-what' },
         cell('q-step', inWords(command) + (times > 1 ? `, ${times} times` : '')), ' ',
         cell('q-line', inOneRow(command.line))),
-      cell('q-result', this.runEndedAt && !command.outcome ? 'no end known' : result(command)),
+      cell('q-result', this.runEndedAt && !command.outcome ? 'result unknown' : result(command)),
       cell('q-took', this.elapsedText(command)));
   }
 
@@ -131,7 +139,7 @@ export class CommandList {
       command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
       ...this.output('Output', command, 'out'),
       ...this.output('Errors', command, 'err'),
-      printedNothing ? element('p', { class: 'q-quiet', text: 'It printed nothing.' }) : null);
+      printedNothing ? element('p', { class: 'q-quiet', text: 'No output.' }) : null);
   }
 
   input(command) {
@@ -146,10 +154,10 @@ export class CommandList {
     if (!output) {
       return [];
     }
-    const hint = `SHA-256 of all of it: ${output.sha256 || 'not known, the node did not keep it'}`;
-    const caption = `${title}, ${bytes(output.bytes)}${output.cut ? ', the beginning' : ''} `;
+    const hint = `SHA-256 of the full output: ${output.sha256 || 'not known, the node did not keep it'}`;
+    const caption = `${title}, ${bytes(output.bytes)}${output.cut ? ', shortened' : ''} `;
     const href = this.source.isRecord ? null : this.source.address('commands', command.no, stream);
-    const link = output.cut ? element('a', { href, text: 'show all that is kept' }) : null;
+    const link = output.cut ? element('a', { href, text: 'show the full output' }) : null;
     return [
       element('p', { class: 'q-stream', title: hint }, caption, link),
       element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: output.text }),
@@ -194,8 +202,11 @@ export function inOneRow(line) {
 }
 
 export function result(command) {
+  if (command.cancelled) {
+    return 'cancelled, effect unknown';
+  }
   if (!command.outcome) {
-    return command.ended ? '' : 'at work';
+    return command.ended ? '' : 'running';
   }
   return command.outcome === 'exited' ? `exit ${command.exit}` : command.outcome;
 }

@@ -1,6 +1,6 @@
 // Shows the final check of a run under "Before and after". What is unchanged stays folded.
 
-import { byId, element, fillIfChanged, show } from './elements.js';
+import { byId, element, fillIfChanged } from './elements.js';
 import { runLink } from './series.js';
 import { statusSign } from './signs.js';
 import { listed, shortTime } from './words.js';
@@ -20,7 +20,6 @@ const VERDICTS = {
 
 /** @param {{run: {id: string}, finalCheck: ?FinalCheck}} live */
 export function showComparison({ run, finalCheck }, source) {
-  show(byId('comparison-section'), Boolean(finalCheck));
   fillIfChanged(byId('comparison'), finalCheck ?? null, () => (finalCheck ? parts(finalCheck, run.id, source) : []));
 }
 
@@ -39,7 +38,7 @@ function parts({ sentence, beforeRun, checkedAt, rows }, runId, source) {
 
 /** @param {Compared[]} rows */
 function table(rows) {
-  const head = ['What', 'Before', 'After', 'Result'].map(text => element('th', { scope: 'col', text }));
+  const head = ['Item', 'Before', 'After', 'Result'].map(text => element('th', { scope: 'col', text }));
   return element('div', { class: 'q-panel' }, element('table', { class: 'q-effects' },
     element('thead', {}, element('tr', {}, ...head)), element('tbody', {}, ...rows.map(tableRow))));
 }

@@ -2,7 +2,7 @@
 // call activity opens the called process.
 
 import { element, syncChildren, setText } from './elements.js';
-import { callChain, leftOutIn } from './remarks.js';
+import { callChain, leftOutIn, rootActivity } from './remarks.js';
 import { loadDiagramViewer } from './vendored.js';
 
 // Room for labels and badges around a diagram, in its own units.
@@ -16,7 +16,9 @@ let diagramCount = 0;
 export class RunDiagram {
 
   // only: the id of the one process instance to show beside the root, for pages with little room
-  constructor(host, source, { only = null } = {}) {
+  // onSelect: takes over clicks on boxes; it gets the activity of the root process that is, or has called, the box
+  constructor(host, source, { only = null, onSelect = null } = {}) {
+    this.onSelect = onSelect;
     this.source = source;
     this.only = only;
     this.chosenId = only;
@@ -43,7 +45,7 @@ export class RunDiagram {
       button('+', 'Zoom in', zoomBy(1.25)),
       button('−', 'Zoom out', zoomBy(0.8)),
       button('⤢', 'Show the whole diagram', canvas => canvas.zoom('fit-viewport', 'auto')),
-      button('◎', 'Show where it is', canvas => this.goToToken(canvas, true)));
+      button('◎', 'Show the current step', canvas => this.goToToken(canvas, true)));
   }
 
   switchTabByKey(event) {
@@ -154,7 +156,13 @@ export class RunDiagram {
       // The wheel scrolls the page; the buttons zoom.
       zoomScroll: { enabled: false },
     });
-    viewer.on('element.click', event => this.openCalledProcess(event.element.id));
+    viewer.on('element.click', ({ element: { id, type } }) => {
+      if (!this.onSelect) {
+        this.openCalledProcess(id);
+      } else if (/Task$|CallActivity$/.test(type)) {
+        this.onSelect(rootActivity(id, this.canvas.dataset.instance, this.live.instances));
+      }
+    });
     return viewer;
   }
 
@@ -294,16 +302,16 @@ function badgeOf(id, { incidents, waiting, active, leftOut, stopped }) {
     return { kind: 'stuck', text: 'stopped here' };
   }
   if (waiting.has(id)) {
-    return { kind: 'waits', text: 'waits for a person' };
+    return { kind: 'waits', text: 'waiting for an answer' };
   }
-  return active.includes(id) ? { kind: 'here', text: 'at work' } : { kind: 'remarks', text: leftOut.get(id) };
+  return active.includes(id) ? { kind: 'here', text: 'running' } : { kind: 'remarks', text: leftOut.get(id) };
 }
 
 function positionSentence(instance, stepNames) {
   if (stepNames.length > 0) {
     return `Now at: ${stepNames.join(', ')}.`;
   }
-  return instance.active.length > 0 ? 'Waits until it checks again.' : '';
+  return instance.active.length > 0 ? 'Waiting for the next check.' : '';
 }
 
 function clamp(value, least, most) {
@@ -328,7 +336,7 @@ function legend() {
   const entry = (name, text) =>
     element('li', {}, element('span', { class: `q-key ${name}`, 'aria-hidden': 'true' }), text);
   return element('ul', { class: 'q-legend', 'aria-label': 'Legend' },
-    entry('q-key-active', 'at work'), entry('q-key-waits', 'waits for a person'), entry('q-key-finished', 'done'),
+    entry('q-key-active', 'running'), entry('q-key-waits', 'waiting for an answer'), entry('q-key-finished', 'done'),
     entry('q-key-cancelled', 'interrupted'), entry('q-key-remarks', 'left out or forced'),
     entry('q-key-stuck', 'stuck or stopped'));
 }

@@ -26,23 +26,24 @@ const DRAINS = {
 // These waits have no amount to plot. Each row is a reason for waiting.
 const WAITS = {
   leave: {
-    name: 'Leave', title: 'What the leave waits for', columns: { what: 'Reason' },
-    whileWaiting: 'The leave waits', whenOver: 'The leave waits for nothing any more',
+    name: 'Leave', title: 'Waiting for the leave', columns: { what: 'Reason' },
+    whileWaiting: 'The node has not left yet', whenOver: 'Nothing delays the leave',
   },
   join: {
-    name: 'Join', title: 'What the join waits for',
-    columns: { what: 'Reason', node: 'Told by', state: 'State', left: 'Progress' },
-    whileWaiting: 'The join waits', whenOver: 'The join waits for nothing any more',
+    name: 'Join', title: 'Waiting for the join',
+    columns: { what: 'Reason', node: 'Reported by', state: 'State', left: 'Progress' },
+    whileWaiting: 'The node has not joined yet', whenOver: 'Nothing delays the join',
   },
   proof: {
-    name: 'Proof of the leave', title: 'What is in doubt about the leave', columns: { what: 'Doubt' },
-    whileWaiting: 'Whether the node has left is in doubt', whenOver: 'Nothing that the nodes say is in doubt any more',
+    name: 'Proof of the leave', title: 'Verifying the leave', columns: { what: 'Problem' },
+    whileWaiting: 'The leave is not confirmed yet', whenOver: 'The nodes agree',
   },
 };
 
+const FINISHED = { 'virtual-machines': 'stopped', flush: 'flushed', volumes: 'closed' };
 // A wait for a check names its objects.
-const OF_CHECK = { what: 'What', state: 'Detail', node: 'Node' };
-const OTHER = { columns: { what: 'Left', node: 'Node', state: 'State', left: 'How much' } };
+const OF_CHECK = { what: 'Item', state: 'Detail', node: 'Node' };
+const OTHER = { columns: { what: 'Item', node: 'Node', state: 'State', left: 'Remaining' } };
 
 export class DrainView {
 
@@ -53,10 +54,10 @@ export class DrainView {
     this.drainButtons = element('p', { class: 'q-others' });
     this.sentence = element('p', { class: 'q-left', 'aria-live': 'polite' });
     this.probe = element('span', { class: 'q-probe', 'aria-hidden': 'true' });
-    this.canvas = element('div', { class: 'q-plot', role: 'img', 'aria-label': 'What was left, over time' });
+    this.canvas = element('div', { class: 'q-plot', role: 'img', 'aria-label': 'Remaining over time' });
     this.head = element('tr');
     this.body = element('tbody');
-    this.table = scrollingTable('What is left', this.head, this.body);
+    this.table = scrollingTable('Remaining', this.head, this.body);
     section.append(this.drainButtons, this.sentence, this.canvas, this.table, this.probe);
     this.observer = new ResizeObserver(() => this.resize());
     this.observer.observe(this.canvas);
@@ -69,9 +70,10 @@ export class DrainView {
   async update(live) {
     this.live = live;
     const { chosen } = this;
-    const withDrain = chosen === null || chosen === live.drain?.name ? live : await this.source.live({ drain: chosen });
+    const name = chosen ?? live.drains.at(-1);
+    const { drain } = name === undefined || name === live.drain?.name ? live : await this.source.live({ drain: name, commands: 0 });
     if (chosen === this.chosen) {
-      this.render(withDrain);
+      this.render({ ...live, drain: name === undefined ? null : drain });
     }
   }
 
@@ -89,7 +91,7 @@ export class DrainView {
       return;
     }
     const wait = WAITS[drain.name];
-    setText(this.section.querySelector('h2'), drain.left === 0 ? 'Waits that are over' : wait?.title ?? 'What is left');
+    setText(this.section.querySelector('h2, h3'), drain.left === 0 ? 'Wait history' : wait?.title ?? 'Remaining');
     const sentence = wait ? waitSentence(wait, drain) : amountSentence(drain);
     setText(this.sentence, `${sentence.replace(/\.$/, '')} (${moment(drain.updated)}).`);
     this.showRows(Array.isArray(drain.rows) ? drain.rows : [],
@@ -190,7 +192,7 @@ function waitSentence(wait, drain) {
 }
 
 // The server phrases an unfinished drain in `known`, and gives the unit in the plural.
-function amountSentence({ left, total, unit, known, sentence }) {
+function amountSentence({ name, left, total, unit, known, sentence }) {
   if (sentence) {
     return sentence;
   }
@@ -199,5 +201,5 @@ function amountSentence({ left, total, unit, known, sentence }) {
   }
   const singular = unit.replace(/ies$/, 'y').replace(/(ss|sh|tch|x)es$|([^s])s$/, '$1$2');
   const all = `${total} ${total === 1 ? singular : unit}`;
-  return left === 0 ? `All is done: ${all}` : known;
+  return left === 0 ? `${all} ${FINISHED[name] ?? 'done'}` : known;
 }

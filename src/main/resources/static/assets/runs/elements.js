@@ -100,3 +100,8 @@ export function syncChildren(parent, items, keyOf, create, update = () => {}) {
   }
   unused.forEach(child => child.remove());
 }
+
+// Fills a filter with pairs of value and label, after the option "all". A repeated value is listed once.
+export function setOptions(select, pairs) {
+  syncChildren(select, [...new Map([['', 'all'], ...pairs])], ([value]) => value, ([value, text]) => element('option', { value, text }));
+}

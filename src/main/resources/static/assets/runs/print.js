@@ -2,6 +2,7 @@
 
 import { inOneRow, kindOf, result } from './commands.js';
 import { byId, element } from './elements.js';
+import { ResultTable } from './results.js';
 import { tone } from './source.js';
 import { clock, moment } from './words.js';
 
@@ -17,7 +18,8 @@ const OVERLAP = 40;
 const page = byId('run');
 
 addEventListener('beforeprint', () => {
-  const { commands } = JSON.parse(byId('record').textContent);
+  const { commands, results } = JSON.parse(byId('record').textContent);
+  byId('printed-results').replaceChildren(...results.map(each => new ResultTable(Infinity).update(each).element));
   byId('printed-count').textContent = String(commands.length);
   byId('printed-commands').replaceChildren(...groupRepeatedReads(commands).map(entry));
   const diagram = page.querySelector('.q-diagram');
@@ -55,7 +57,7 @@ function entry({ command, times, last }) {
   return element('li', { class: `q-${tone(command)}` },
     element('p', {},
       element('strong', { text: command.node }), ` ${kindOf(command)}: ${command.stepName}, ${moment(command.sent)}, `,
-      element('span', { class: 'q-result', text: result(command) || 'no end known' }), repeatNote),
+      element('span', { class: 'q-result', text: result(command) || 'result unknown' }), repeatNote),
     text('q-sent', command.kind === 'read' ? inOneRow(command.line) : beginning(command.line, MORE_LINES)),
     command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
     ...[command.out, command.err].filter(output => output?.text.trim())

@@ -7,6 +7,9 @@ export function callChain(activity, id, instances) {
   return instance?.parent ? [here, ...callChain(instance.calledFrom, instance.parent, instances)] : [here];
 }
 
+// The activity of the runbook's own diagram that is, or has called, the given one.
+export const rootActivity = (activity, id, instances) => callChain(activity, id, instances).at(-1).activity;
+
 // Maps activities of one process instance to a short remark on what was left out there or in a called process.
 export function leftOutIn(instanceId, { leftOut, instances }) {
   const remarks = new Map();

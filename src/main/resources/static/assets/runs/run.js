@@ -1,26 +1,25 @@
 // Keeps the page of a run up to date. The same script shows the record of a run, which needs no server.
 
 import { showAnswer } from './answer.js';
-import { CommandList } from './commands.js';
+import { CommandList, tickCommands } from './commands.js';
 import { showComparison } from './comparison.js';
 import { RunDiagram } from './diagram.js';
-import { DrainView } from './drain.js';
-import { byId, element, syncChildren, setText, show, showText } from './elements.js';
+import { byId, element, fillIfChanged, syncChildren, setOptions, setText, show, showText } from './elements.js';
 import { lazyDetails } from './folded.js';
-import { NodeGrid, nodesOf, stepsOf } from './grid.js';
 import { namesByPresence } from './nodes.js';
 import { planFacts, planFingerprint, planLists } from './plan.js';
 import { runLink, SeriesPanel } from './series.js';
 import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
 import { start } from './starting.js';
+import { StepView } from './step.js';
 import { Steps } from './steps.js';
 import { Times } from './times.js';
+import { addressed, hashOf, showView } from './views.js';
 import { counted, duration, moment, shortTime, showAges, showTimes } from './words.js';
 
 const TYPING_PAUSE_MILLIS = 300;
 const STATE_POLL_MILLIS = 15000;
-const LATEST_COMMANDS = 4;
 
 // The decisions that are made on this page, and not at a task.
 const ON_THIS_PAGE = 'the page of the run';
@@ -35,29 +34,18 @@ const page = document.getElementById('run');
 const source = byId('record')
   ? new RecordSource(JSON.parse(byId('record').textContent))
   : new RunSource(page.dataset.run);
-const diagram = new RunDiagram(byId('diagram'), source);
+const diagram = new RunDiagram(byId('diagram'), source, { onSelect: step => location.assign(hashOf({ step })) });
 const commands = new CommandList(byId('commands'), source);
-const latestCommands = new CommandList(byId('latest-commands'), source);
-const drains = new DrainView(byId('drain-section'), source, showTrouble);
 const steps = new Steps(byId('steps'), source);
 const series = new SeriesPanel(byId('series'), source);
 const times = new Times(byId('times'), source);
-const grid = new NodeGrid(byId('grid'), (node, step) => {
-  search.elements.node.value = node;
-  search.elements.step.value = step;
-  byId('commands-section').open = true;
-  runSearch().catch(showTrouble);
-  byId('commands-title').scrollIntoView({ block: 'start' });
-});
 const search = byId('command-search');
 
 // Why a run that is over still holds its cluster.
 const KEPT_REASONS = {
-  cleaning: 'What this run left behind is being removed. Its cluster is kept until that is done.',
-  stuck: 'What this run left behind could not be removed.'
-    + ' Its cluster is kept until that is done, or an administrator has looked at it.',
-  unknown: 'The effect of this run is not known: something that it began may go on.'
-    + ' Its cluster is kept until an administrator has looked at it.',
+  cleaning: 'Quiesce is cleaning up after this run. The cluster stays locked until that is done.',
+  stuck: 'The clean-up has failed. The cluster stays locked until it succeeds, or an administrator unlocks it.',
+  unknown: 'A command of this run may still take effect. The cluster stays locked until an administrator unlocks it.',
 };
 
 let latest = null;
@@ -65,17 +53,19 @@ let lastFilter = null;
 let gridAtLastSearch = null;
 let stopFollowing = null;
 let planView = null;
+let plannedAt = null;
+let stepView = null;
 
 async function showRun(live) {
   const before = latest;
   latest = live;
   show(byId('trouble'), false);
-  showAnswer(live, { checkNow: source.isRecord ? null : checkNow, planFacts: await showPlan(live) });
+  showAnswer(live, { planFacts: live.run.state === 'planned' && live.plan ? await planOnlyFacts(live) : null });
   document.title = live.tasks.length > 0 || live.series?.current?.asks ? `(?) ${title}` : title;
-  unfoldWhatMatters(live, before);
+  page.classList.toggle('q-of-series', Boolean(live.series?.begun));
   showComparison(live, source);
   series.update(live);
-  setText(byId('ended-label'), live.run.ended ? 'Ended' : 'So far');
+  setText(byId('ended-label'), live.run.ended ? 'Ended' : 'Elapsed');
   showDuration();
   if (source.isRecord) {
     showTasks(live.tasks);
@@ -83,22 +73,49 @@ async function showRun(live) {
     showAbort(live);
     showHindrances(live);
   }
-  diagram.update(live);
-  await steps.update(live);
-  await drains.update(live);
   showDecisions(live);
   showReports(live.reports);
   showNotes(live);
-  show(byId('times-section'), live.spans.length > 0);
-  times.update(live);
-  show(byId('grid-section'), live.grid.length > 0);
-  grid.update(live.grid);
-  setOptions(search.elements.node, nodesOf(live.grid).map(node => ({ id: node, name: node })));
-  setOptions(search.elements.step, stepsOf(live.grid));
-  show(byId('latest-section'), !live.run.ended && live.commands.length > 0);
-  latestCommands.replace(live.run.ended ? [] : live.commands.slice(0, LATEST_COMMANDS));
-  setText(byId('command-total'), `${live.commandCount} sent`);
-  await showCommands(live);
+  setOptions(search.elements.node, live.grid.map(({ node }) => [node, node]).sort());
+  setOptions(search.elements.step, live.grid.map(({ step, stepName }) => [step, stepName]));
+  setText(byId('command-total'), `(${live.commandCount})`);
+  await (before ? showTab() : openAddress());
+}
+
+// A tab that needs requests is filled only while it is open. A record fills all, so that it can be printed.
+async function showTab() {
+  const fillers = {
+    steps: showStep, plan: showPlan, commands: showCommands, diagram: live => diagram.update(live), timeline: live => times.update(live),
+  };
+  const current = showView(latest);
+  await Promise.all((source.isRecord ? Object.keys(fillers) : [current]).map(name => fillers[name]?.(latest)));
+}
+
+// An address may carry a filter for the commands.
+async function openAddress() {
+  const { view, node = '', step = '', changed } = addressed();
+  if (view === 'commands' && (node || step || changed)) {
+    search.reset();
+    search.elements.node.value = node;
+    search.elements.step.value = step;
+    search.elements.changed.checked = Boolean(changed);
+    gridAtLastSearch = null;
+  }
+  await showTab();
+  if (view === 'diagram') {
+    byId('views').scrollIntoView();
+  } else if (step && !view) {
+    stepView?.heading.scrollIntoView({ block: 'nearest' });
+  }
+}
+
+async function showStep(live) {
+  const step = await steps.update(live, addressed().step);
+  if (step && stepView?.id !== step.id) {
+    stepView?.destroy();
+    stepView = new StepView(byId('step'), step.id, source, showTrouble);
+  }
+  await stepView?.update(step, live);
 }
 
 function follow() {
@@ -106,52 +123,23 @@ function follow() {
   stopFollowing = source.follow(showRun, showTrouble);
 }
 
-function checkNow() {
-  source.check(latest.run.cluster).then(follow, error => showText(byId('trouble'), error.message));
+async function planOnlyFacts(live) {
+  await showPlan(live);
+  return planView && [...planFacts(planView, live), element('p', {}, element('strong', { text: 'Plan only: nothing was changed.' }))];
 }
 
-// A plan-only run is about its plan. Returns the paragraphs that belong below its headline.
+// Any step may have renewed the plan, so it is loaded again when the run has moved on.
 async function showPlan(live) {
-  planView ??= live.run.state === 'planned' && live.plan ? await source.plan() : null;
-  const view = planView;
-  if (!view) {
-    return null;
+  if (!live.hasPlan || plannedAt === live.spans.length) {
+    return;
   }
-  const again = live.plan.again && page.dataset.mayStart
+  planView = await source.plan();
+  plannedAt = live.spans.length;
+  const again = live.run.ended && live.plan?.again && page.dataset.mayStart
     ? element('button', { type: 'button', class: 'plan-link', text: 'Check again', onclick: () => start(live.plan.again) })
     : null;
-  if (byId('plan').childElementCount === 0) {
-    byId('plan').append(planLists(view, live, { wholeUrl: source.isRecord ? null : source.address('plan'), again }),
-      planFingerprint(view));
-  }
-  return [...planFacts(view, live), element('p', {}, element('strong', { text: 'Plan only: nothing was changed.' }))];
-}
-
-// Folds and unfolds only when the run moves on, so that the reader's own choice stays.
-function unfoldWhatMatters(live, before) {
-  const isAboutPlan = run => Boolean(run.plan) && (!source.isRecord || run.run.state === 'planned');
-  const isDraining = ({ run, drain }) => !run.ended && drain?.left > 0;
-  page.classList.toggle('q-about-plan', isAboutPlan(live));
-  page.classList.toggle('q-of-series', Boolean(live.series?.begun));
-  const isFolded = run => isAboutPlan(run) || (Boolean(run.series?.begun) && !source.isRecord);
-  if (!before || isFolded(before) !== isFolded(live)) {
-    byId('course').open = !isFolded(live);
-  }
-  if (!before || isDraining(before) !== isDraining(live)) {
-    byId('drain-section').open = isDraining(live);
-  }
-  const isUnexplained = ({ answer, cluster }) => answer.tone === 'bad' && !cluster.leads && !cluster.checking;
-  if (isUnexplained(live) && !(before && isUnexplained(before))) {
-    byId('notes-section').open = true;
-  }
-}
-
-function showChanges() {
-  byId('course').open = true;
-  byId('commands-section').open = true;
-  search.elements.changed.checked = true;
-  runSearch().catch(showTrouble);
-  byId('commands-title').scrollIntoView({ block: 'start' });
+  const wholeUrl = source.isRecord ? null : source.address('plan');
+  fillIfChanged(byId('plan'), planView, () => (planView ? [planLists(planView, live, { wholeUrl, again }), planFingerprint(planView)] : []));
 }
 
 // While the reader searches, the page repeats the search only if the grid has changed.
@@ -170,7 +158,7 @@ function showAbort({ run, nodes, noAbort, series: ofSeries }) {
   showText(byId('no-abort'), noAbort);
   if (byId('abort')) {
     show(byId('abort'), !run.ended && !noAbort);
-    setText(byId('abort-nodes'), `Nodes as they were seen last. ${namesByPresence(nodes)}`);
+    setText(byId('abort-nodes'), `Last known state of the nodes. ${namesByPresence(nodes)}`);
     show(byId('abort-nodes'), nodes.length > 0 && !ofSeries);
     if (run.ended) {
       byId('abort-dialog').close();
@@ -221,8 +209,8 @@ function showDecisions({ decisions: own, decisionCount, series: ofSeries }) {
     .filter(({ child }) => child);
   const decisions = [...own, ...ofChildren].sort((one, other) => other.no - one.no);
   const action = ({ task, choice }) => task === ON_THIS_PAGE && ACTIONS[choice];
-  show(byId('decisions-section'), decisions.length > 0);
-  setText(byId('decision-count'), truncationNote(own, decisionCount));
+  setText(byId('decision-total'), `(${decisionCount + ofChildren.length})`);
+  showText(byId('decision-count'), decisions.length === 0 ? 'No decisions.' : truncationNote(own, decisionCount));
   const answered = ({ label, task, taskName }) =>
     ['chose ', element('strong', { text: label }), (label !== 'Withdraw' && SELF_EVIDENT[task]) || ` at the question \u201c${taskName}\u201d`];
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
@@ -232,12 +220,11 @@ function showDecisions({ decisions: own, decisionCount, series: ofSeries }) {
       ...(action(decision) ? [action(decision)] : answered(decision)),
       ...(decision.child ? [' on ', runLink(source, decision.child.run, decision.child.turn)] : []),
       decision.comment ? `: \u201c${decision.comment}\u201d` : '.'),
-    action(decision) || decision.child ? null : lazyDetails('What was shown', source,
+    action(decision) || decision.child ? null : lazyDetails('Details shown', source,
       async () => renderValue(await source.shownValues(decision.no)), { atOnce: true })));
 }
 
 function showReports(list) {
-  show(byId('reports-section'), list.length > 0);
   syncChildren(byId('reports'), list, report => report.number, report => element('li', {},
     element('p', {},
       element('strong', { text: `Bug report ${report.number}` }), ', ',
@@ -248,7 +235,7 @@ function showReports(list) {
 }
 
 function reportFileEntries(number, masked) {
-  const form = masked ? 'Names and addresses masked' : 'As it is';
+  const form = masked ? 'Names and addresses masked' : 'Unmasked';
   const link = (ending, text) => element('a', {
     href: source.address('reports', `${number}.${ending}`) + (masked ? '?masked=true' : ''), download: true, text,
     'aria-label': `${text}, ${form.toLowerCase()}`,
@@ -268,16 +255,10 @@ function truncationNote(newest, count) {
 }
 
 function showNotes({ notes, noteCount }) {
-  show(byId('notes-section'), notes.length > 0);
   setText(byId('note-count'), truncationNote(notes, noteCount) || counted(noteCount, 'note', 'notes'));
   syncChildren(byId('notes'), notes, note => note.at + note.text, note => element('li', {},
     element('time', { class: 'q-quiet', datetime: note.at, text: moment(note.at) }),
     element('p', { text: note.text })));
-}
-
-function setOptions(select, options) {
-  syncChildren(select, [{ id: '', name: 'any' }, ...options], option => option.id,
-    option => element('option', { value: option.id, text: option.name }));
 }
 
 function searchFilter() {
@@ -325,15 +306,13 @@ search.addEventListener('input', () => {
   typingTimer = setTimeout(() => runSearch().catch(showTrouble), TYPING_PAUSE_MILLIS);
 });
 search.addEventListener('submit', event => event.preventDefault());
-byId('show-changes').addEventListener('click', showChanges);
-byId('course').addEventListener('toggle', () => latest && diagram.render());
-
+addEventListener('hashchange', () => latest && openAddress().catch(showTrouble));
 byId('older').addEventListener('click', () => commands.loadOlder(searchFilter()).then(showCommandCount, showTrouble));
 
 function showTrouble(error) {
   showText(byId('trouble'), error.status === 401
     ? 'You are logged out. Load this page again to log in.'
-    : `What is shown may be out of date: ${error.message}. Trying again.`);
+    : `This page may be out of date: ${error.message}. Trying again.`);
 }
 
 // Wires a dialog that asks for a reason before it acts, and the button of the same name if there is one.
@@ -381,10 +360,10 @@ addEventListener('afterprint', () => foldedBeforePrint.forEach(details => { deta
 setInterval(() => {
   if (latest && !latest.run.ended && !source.isRecord && !document.hidden) {
     showDuration();
-    commands.tick();
+    tickCommands(page);
     series.tick();
     times.update(latest);
-    steps.update(latest);
+    steps.update(latest, addressed().step);
   }
   showAges(page);
 }, 1000);
@@ -398,6 +377,3 @@ setInterval(() => {
 
 showTimes();
 follow();
-if (location.hash === '#changes') {
-  showChanges();
-}

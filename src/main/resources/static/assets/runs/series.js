@@ -10,10 +10,10 @@ const MAX_UNFOLDED = 20;
 const NEIGHBOURS = 1;
 const MAX_NAMED_NODES = 8;
 
-const STATES = { DONE: 'done', NOT_NEEDED: 'needed no reboot', SKIPPED: 'skipped', FAILED: 'not done', RUNNING: 'at work',
-  WAITING: 'to go' };
-const MARKS = { done: 'done', active: 'at work', ahead: 'not begun', unneeded: 'not needed', asks: 'waits for a person',
-  broken: 'broken' };
+const STATES = { DONE: 'done', NOT_NEEDED: 'needed no reboot', SKIPPED: 'skipped', FAILED: 'failed', RUNNING: 'running',
+  WAITING: 'pending' };
+const MARKS = { done: 'done', active: 'running', ahead: 'not started', unneeded: 'not needed', asks: 'waiting for an answer',
+  broken: 'stuck' };
 const MARK_OF_STATE = { DONE: 'done', NOT_NEEDED: 'unneeded', RUNNING: 'active', WAITING: 'ahead' };
 
 const small = (...parts) => element('span', { class: 'q-small' }, ...parts);
@@ -36,10 +36,10 @@ export function seriesLines({ run, series, cluster: { state } }) {
   const { running, forecast, restsUntil, options, turns } = series;
   const left = nodesIn(turns.filter(isLeft));
   const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
-  const lines = run.ended ? [left.length > 0 && [strong('Not done: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
+  const lines = run.ended ? [left.length > 0 && [strong('Remaining: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
     state && [strong(state.duringRun), ` Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`],
     ...running.map(({ turn, step }) => step && [strong(`${turn}: `), `${step}.`]),
-    restsUntil && [`It waits until ${shortTime(restsUntil)} before it goes on.`],
+    restsUntil && [`Waiting until ${shortTime(restsUntil)} before the next node.`],
     forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],
     forecast?.unreached > 0
       && [strong(`${forecast.unreached} may be left:`), ` no node starts after ${shortTime(options.notAfter)}.`],
@@ -68,16 +68,15 @@ export class SeriesPanel {
     if (!series?.begun) {
       return;
     }
-    // On this page, both stand beside the parts of the series.
-    [['abort', 'abort-place'], ['decisions-section', 'series-lists']]
-      .filter(([part, place]) => byId(part) && byId(part).parentNode !== byId(place))
-      .forEach(([part, place]) => byId(place).append(byId(part)));
+    if (byId('abort') && byId('abort-place')?.childElementCount === 0) {
+      byId('abort-place').append(byId('abort'));
+    }
     this.ofSite = isOfSite(series);
     byId('turns-title').firstChild.textContent = this.ofSite ? 'Clusters ' : 'Nodes ';
     this.showControls(live);
     setText(byId('turn-count'), Object.entries(STATES)
       .map(([state, word]) => [nodesIn(series.turns.filter(turn => turn.state === state)).length,
-        state === 'WAITING' && run.ended ? 'not begun' : word])
+        state === 'WAITING' && run.ended ? 'not started' : word])
       .filter(([count]) => count > 0).map(pair => pair.join(' ')).join(', '));
     this.showTurns(series);
     this.showChanges(series);
@@ -229,12 +228,12 @@ function stateText({ state, skip, problem }) {
   if (state === 'SKIPPED') {
     return signed('remarks', 'Skipped', ` by ${skip.person} at ${shortTime(skip.at)}${problem ? `, after: ${problem}` : ''}`);
   }
-  return state === 'FAILED' ? signed('bad', 'Not done', `: ${problem}`) : [element('span', { class: 'q-quiet', text: STATES[state] })];
+  return state === 'FAILED' ? signed('bad', 'Failed', `: ${problem}`) : [element('span', { class: 'q-quiet', text: STATES[state] })];
 }
 
 function showWait(row, { step, asks, progress, timeout }) {
   fillIfChanged(row.querySelector('.q-wait'), [step, asks, progress], () => [
-    element('div', {}, asks ? 'Waits for an answer' : step, ...(progress && !asks ? [': ', strong(progress.sentence)] : [])),
+    element('div', {}, asks ? 'Waiting for an answer' : step, ...(progress && !asks ? [': ', strong(progress.sentence)] : [])),
     progress?.total > 1 && element('progress', { max: progress.total, value: Math.max(0, progress.total - progress.left),
       'aria-label': step })].filter(Boolean));
   fillIfChanged(row.querySelector('.q-wait-times'), [progress?.at, timeout], () => [

@@ -1,5 +1,7 @@
 // The two sources of a run: the server, or the record that is embedded in a page.
 
+import { rootActivity } from './remarks.js';
+
 export const RETRY_MILLIS = 5000;
 export const PORTION = 100;
 
@@ -39,9 +41,13 @@ export class RunSource {
     return fetchJson(this.address('plan.json'));
   }
 
-  // Asks for a new state of the cluster.
-  async check(cluster) {
-    await fetchOk(urlOf(`clusters/${encodeURIComponent(cluster)}/check`), 'application/json', { method: 'POST' });
+  // The commands of these activities of the runbook's diagram, with repeats as one row.
+  stepCommands(activities, filter) {
+    return fetchJson(`${this.address('steps', activities.join(','))}?${new URLSearchParams(filter)}`);
+  }
+
+  result(number) {
+    return fetchJson(this.address('results', number));
   }
 
   shownValues(decision) {
@@ -124,7 +130,7 @@ class RunSubscription {
   // then gets either the run or the reason for the refusal.
   async recover() {
     if (this.events?.readyState !== EventSource.CLOSED) {
-      this.warningTimer ??= setTimeout(() => this.onError(new Error('the line to the server is broken')), RETRY_MILLIS);
+      this.warningTimer ??= setTimeout(() => this.onError(new Error('the connection to the server is lost')), RETRY_MILLIS);
       return;
     }
     this.disconnect();
@@ -163,7 +169,7 @@ export class RecordSource {
       [line, detail, out?.text, err?.text].some(each => each?.toLowerCase().includes(searchText));
     const matches = this.newestFirst.filter(command => (!node || command.node === node)
       && (!step || command.step === step)
-      && (!how || tone(command) === how)
+      && (!how || (how === 'errors' ? ['answered', 'unknown'] : [how]).includes(tone(command)))
       && (!changed || command.change)
       && hasText(command));
     return { commands: matches.filter(command => command.no < before).slice(0, limit), count: matches.length };
@@ -173,6 +179,23 @@ export class RecordSource {
     const diagram = this.record.diagrams[definition];
     if (!diagram) throw new Error('it was deleted with its deployment.');
     return diagram;
+  }
+
+  async stepCommands(activities, { page, ...filter }) {
+    const rows = new Map();
+    for (const command of (await this.commands(filter, { limit: Infinity })).commands) {
+      if (activities.includes(rootActivity(command.step, command.instance, this.record.run.instances))) {
+        const key = JSON.stringify(['node', 'step', 'line', 'outcome', 'exit', 'cancelled'].map(name => command[name]));
+        const row = rows.get(key) ?? { command, times: 0 };
+        rows.set(key, { ...row, first: command.no, times: row.times + 1 });
+      }
+    }
+    const end = (page + 1) * PORTION;
+    return { rows: [...rows.values()].slice(end - PORTION, end).sort((one, other) => one.first - other.first), hasEarlier: rows.size > end };
+  }
+
+  async result(number) {
+    return this.record.results.find(result => result.no === number);
   }
 
   async plan() {

@@ -1,12 +1,22 @@
 // Shows the steps of a run as a checklist: done, running, and still ahead on the main line of the diagram.
 
 import { element, syncChildren, setText, showText } from './elements.js';
-import { leftOutIn, callChain } from './remarks.js';
+import { leftOutIn, rootActivity } from './remarks.js';
 import { activeMillis } from './times.js';
+import { hashOf } from './views.js';
 import { duration } from './words.js';
 
+/**
+ * @typedef {object} Step a row of the list
+ * @property {string[]} activities ids in the runbook's own diagram; the first is the step's `id`
+ * @property {object[]} spans its passes; empty if it has not started
+ * @property {object[]} inner the spans of the step and of the phases that it calls
+ * @property {'next'|'on'|'waits'|'stuck'|'cancelled'|'remarks'|'done'} status
+ */
+
+const APPROVAL = 'Task_ApprovePlan';
 const STEP_TAG = /^(task|.+Task|callActivity)$/;
-const STATE_REMARKS = { waits: 'waits for an answer', cancelled: 'interrupted', next: '' };
+const STATE_REMARKS = { waits: 'waiting for an answer', stuck: 'stuck', cancelled: 'stopped here', next: '' };
 
 // A step this far above or below the start event handles an exception. It is listed only once the run reaches it.
 const LINE_TOLERANCE = 5;
@@ -19,102 +29,99 @@ export class Steps {
     host.append(this.list);
   }
 
-  async update(live) {
-    const { run, spans, tasks, instances } = live;
-    this.live = live;
-    this.mainLine ??= await this.source.diagram(instances[0].runbook.id).then(mainLineSteps, () => []);
-    const reached = this.reachedSteps();
-    const unreached = this.mainLine.filter(step => !reached.has(step.id));
-    const ahead = run.ended ? notRun(unreached, reached, this.mainLine, live.answer) : unreached;
-    // A question inside a called process is listed at the calling step of the root process.
-    const rootStep = ({ activity, instance }) => callChain(activity, instance, instances).at(-1).activity;
-    const rootSteps = items => new Set(items.map(rootStep));
-    const stepIds = {
-      waiting: rootSteps(tasks),
-      decided: rootSteps(spans.filter(span => span.kind === 'task' && span.instance !== run.id && !span.cancelled)),
-      leftOut: leftOutIn(run.id, this.live),
-    };
-    syncChildren(this.list, [...withPreflightJoined([...reached.values()], live.decisions), ...ahead], step => step.id, newItem,
-      (item, step) => this.fillItem(item, step, stepIds));
-  }
-
-  // A repeated step has the start and state of its last pass, and the duration of all passes.
-  reachedSteps() {
-    const reached = new Map();
-    for (const span of this.live.spans.filter(each => each.instance === this.live.run.id)) {
-      const step = reached.get(span.activity) ?? { id: span.activity, name: span.name, millis: 0 };
-      step.since = span.started;
-      step.state = spanState(span);
-      step.millis += activeMillis(span, this.source.now());
-      reached.set(span.activity, step);
-    }
-    return reached;
-  }
-
-  fillItem(item, step, stepIds) {
-    const state = displayState(step, stepIds);
-    const [nameCell, durationCell, remarkCell] = item.children;
-    item.className = `q-step-${state}`;
-    setText(nameCell, step.name);
-    setText(durationCell, step.millis === undefined ? step.instead ?? '' : duration(step.millis));
-    showText(remarkCell, this.remark(step, state, stepIds));
-    item.setAttribute('aria-current', String(step.state === 'on'));
-  }
-
-  remark(step, state, { decided, leftOut }) {
-    const { decisions, drain } = this.live;
-    if (state in STATE_REMARKS) {
-      return STATE_REMARKS[state];
-    }
-    if (state === 'remarks') {
-      return leftOut.get(step.id);
-    }
-    if (state === 'on' && drain?.left > 0 && drain.updated >= step.since) {
-      return drain.sentence || `left: ${drain.left} of ${drain.total} ${drain.unit}`;
-    }
-    const decision = decisions.find(each => each.task === step.id);
-    if (decision) {
-      return `${decision.label}, by ${decision.person}`;
-    }
-    return decided.has(step.id) ? 'a person decided, see Decisions' : '';
+  /**
+   * @param {string} [wanted] the id of a step, or of a task inside one
+   * @returns {Promise<Step|undefined>} the selected step
+   */
+  async update(live, wanted) {
+    this.mainLine ??= await this.source.diagram(live.instances[0].runbook.id).then(mainLineSteps, () => []);
+    const steps = withPreflightJoined(listedSteps(live, this.mainLine)).map(step => described(step, live));
+    const selected = steps.find(step => step.activities.includes(wanted))
+      ?? steps.findLast(step => step.inner.some(span => span.activity === wanted))
+      ?? mostRelevant(steps, live.run);
+    syncChildren(this.list, steps, step => step.id, newItem, (item, step) => {
+      const link = item.firstChild;
+      const [name, took, beside] = link.children;
+      const millis = step.spans.reduce((sum, span) => sum + activeMillis(span, this.source.now()), 0);
+      item.className = `q-step-${step.status}`;
+      link.setAttribute('aria-current', String(step === selected));
+      setText(name, step.name);
+      setText(took, step.started ? duration(millis) : (live.run.ended && 'not run') ?? '');
+      showText(beside, STATE_REMARKS[step.status] ?? remark(step, live));
+    });
+    return selected;
   }
 }
 
-// Once the plan is approved, one row stands for the approval and all that led to it.
-function withPreflightJoined(steps, decisions) {
-  const isApproved = step => decisions.find(each => each.task === step.id)?.choice === 'approve' && step.state === 'done';
-  const before = steps.slice(0, steps.findIndex(isApproved) + 1);
-  if (before.length < 2) {
-    return steps;
+// The steps that the run has reached, and then the rest of the main line, unless the run has ended well.
+function listedSteps({ run, spans, answer }, mainLine) {
+  const reached = new Map(spans.filter(span => span.instance === run.id).map(span => [span.activity, span.name]));
+  const ahead = run.ended && answer.tone !== 'bad' ? [] : mainLine.slice(mainLine.findLastIndex(({ id }) => reached.has(id)) + 1);
+  return [...reached, ...ahead.map(({ id, name }) => [id, name])].map(([id, name]) => ({ name, activities: [id] }));
+}
+
+// One row stands for all that leads to the approval.
+function withPreflightJoined(steps) {
+  const at = steps.findIndex(step => step.activities.includes(APPROVAL));
+  return at < 1 ? steps : [
+    { name: 'Pre-flight checks', activities: steps.slice(0, at).flatMap(step => step.activities), isAboutPlan: true },
+    { ...steps[at], isAboutPlan: true }, ...steps.slice(at + 1)];
+}
+
+/** @returns {Step} */
+function described(listed, live) {
+  const { run, instances } = live;
+  const contains = (activity, instance) => listed.activities.includes(rootActivity(activity, instance, instances));
+  const inner = live.spans.filter(span => contains(span.activity, span.instance));
+  const spans = inner.filter(span => span.instance === run.id);
+  // Phases share the ids of their questions. A decision belongs to the last such question that had been asked.
+  const askedIn = ({ task, at }) => live.spans.findLast(span => span.activity === task && Date.parse(span.started) <= Date.parse(at));
+  const leftOut = leftOutIn(run.id, live);
+  const step = {
+    ...listed, id: listed.activities[0], inner, spans, started: spans[0]?.started,
+    ended: spans.every(span => span.ended) ? spans.at(-1)?.ended : null,
+    leftOut: listed.activities.map(id => leftOut.get(id)).find(Boolean),
+    results: live.results.filter(result => contains(result.step, result.instanceId)),
+    decisions: live.decisions.filter(decision => inner.includes(askedIn(decision))).reverse(),
+    incidents: instances.flatMap(({ id, incidents }) => incidents.filter(incident => contains(incident.activity, id))),
+  };
+  return { ...step, status: statusOf(step, live.tasks.some(task => contains(task.activity, task.instance))) };
+}
+
+function statusOf({ spans, ended, incidents, decisions, leftOut, results }, isAsking) {
+  if (incidents.length > 0) {
+    return 'stuck';
   }
-  const millis = before.reduce((sum, step) => sum + step.millis, 0);
-  return [{ ...before.at(-1), name: 'Pre-flight checks, approval', millis }, ...steps.slice(before.length)];
-}
-
-// One row for the steps of the main line that a run did not get to.
-function notRun(unreached, reached, mainLine, answer) {
-  const interrupted = mainLine.findLast(step => reached.get(step.id)?.state === 'cancelled');
-  const names = interrupted && answer.tone === 'bad'
-    ? unreached.filter(step => step.x > interrupted.x).map(step => step.name) : [];
-  return names.length > 0 ? [{ id: '', name: names.join(', '), instead: 'not run' }] : [];
-}
-
-function newItem() {
-  return element('li', {}, ...['q-step-name', 'q-took', 'q-beside'].map(name => element('span', { class: name })));
-}
-
-function spanState(span) {
-  if (!span.ended) {
-    return 'on';
+  if (spans.length === 0) {
+    return 'next';
   }
-  return span.cancelled ? 'cancelled' : 'done';
+  if (!ended) {
+    return isAsking ? 'waits' : 'on';
+  }
+  if (spans.at(-1).cancelled || ['abandon', 'reject'].includes(decisions.at(-1)?.choice)) {
+    return 'cancelled';
+  }
+  return leftOut || results.at(-1)?.okCount < results.at(-1)?.rowCount ? 'remarks' : 'done';
 }
 
-function displayState({ id, state = 'next' }, { waiting, leftOut }) {
-  if (state === 'on' && waiting.has(id)) {
-    return 'waits';
+function remark({ status, started, leftOut, results, decisions }, { drain }) {
+  if (status === 'on' && drain?.left > 0 && drain.updated >= started) {
+    return drain.sentence || `${drain.left} of ${drain.total} ${drain.unit} left`;
   }
-  return state === 'done' && leftOut.has(id) ? 'remarks' : state;
+  const decision = decisions.at(-1);
+  return leftOut ?? results.at(-1)?.summary ?? (decision && `${decision.person} chose ${decision.label}`);
+}
+
+// Where the run is; once it has ended, where it went wrong, or else what it has proved.
+function mostRelevant(steps, run) {
+  const first = (...statuses) => statuses.map(status => steps.find(step => step.status === status)).find(Boolean);
+  const found = run.ended ? first('cancelled', 'remarks') ?? steps.find(step => step.results.length > 0) : first('stuck', 'waits', 'on');
+  return found ?? steps.findLast(step => step.started) ?? steps[0];
+}
+
+function newItem(step) {
+  return element('li', {}, element('a', { href: hashOf({ step: step.id }) },
+    ...['q-step-name', 'q-took', 'q-beside'].map(name => element('span', { class: name }))));
 }
 
 // The steps that are level with the start event of their process or subprocess, from left to right.

@@ -107,7 +107,7 @@ class AccessConfiguration {
         "/start/**",
         "/power-failure",
         "/readiness",
-        "/clusters/check",
+        "/clusters/*",
         "/tokens/**",
         "/accounts/**",
         Routes.ROOT + "/**",

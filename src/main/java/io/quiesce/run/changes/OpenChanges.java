@@ -1,5 +1,8 @@
 package io.quiesce.run.changes;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
@@ -162,9 +165,24 @@ public final class OpenChanges implements NeededRuns {
     private List<Entry> entries(String cluster, boolean inInventory) {
         String sql =
                 "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
+        return listed(cluster, jdbc.sql(sql).param(cluster).query(OpenChanges::read).list(), inInventory);
+    }
+
+    /** Returns the {@link #entries} of all clusters with one query. */
+    public Map<String, List<Entry>> findAll() {
+        Map<String, List<Entry>> byCluster = new HashMap<>();
+        jdbc.sql("select * from open_change where closed_at is null order by opened_at desc, node, name")
+                .query(row -> {
+                    byCluster.computeIfAbsent(row.getString("cluster"), any -> new ArrayList<>()).add(read(row, 0));
+                });
+        byCluster.replaceAll((cluster, stored) -> listed(cluster, stored, true));
+        return byCluster;
+    }
+
+    private List<Entry> listed(String cluster, List<Entry> stored, boolean inInventory) {
         Set<List<String>> seen = new HashSet<>();
         Optional<Cluster> known = inventory.cluster(cluster);
-        return jdbc.sql(sql).param(cluster).query(OpenChanges::read).list().stream()
+        return stored.stream()
                 .filter(entry -> known.map(now -> isIn(now, entry.change)).orElse(true) == inInventory)
                 .filter(entry -> seen.add(List.of(entry.change.node(), entry.change.kind(), entry.change.name())))
                 .toList();

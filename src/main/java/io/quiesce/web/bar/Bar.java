@@ -35,11 +35,16 @@ public record Bar(List<Link> pages, List<Link> applications) {
     static Bar of(Visitor visitor, Predicate<String> mayUse, long questions, String shown) {
         List<Link> pages = new ArrayList<>();
         if (visitor.has(Privilege.SEE_FRONT_PAGE)) {
-            pages.add(new Link("Now", "/", shown.equals("/"), 0));
+            pages.add(new Link("Clusters", "/", shown.equals("/") || shown.startsWith("/clusters/"), 0));
+        }
+        if (visitor.mayListRuns()) {
+            pages.add(link("Runs", "/runs", shown, 0));
         }
         if (visitor.mayView()) {
-            pages.add(link("Runs", "/runs", shown, 0));
             pages.add(link("Questions", "/questions", shown, questions));
+        }
+        if (visitor.has(Privilege.SEE_FRONT_PAGE)) {
+            pages.add(link("Runbooks", "/runbooks", shown, 0));
         }
         if (visitor.has(Privilege.SEE_AUDIT)) {
             pages.add(link("Audit", "/audit", shown, 0));

@@ -3,9 +3,9 @@ package io.quiesce.web.control;
 /** Why a cluster is not free although its run is over. */
 public enum KeptReason {
     /** The clean-up is in progress. */
-    cleaning("Being cleaned up"),
+    cleaning("Cleaning up"),
     /** The clean-up failed and waits for a person. */
-    stuck("Cleaning up is stuck"),
+    stuck("Clean-up is stuck"),
     /** A command of the run may still be running on a node. */
     unknown("Effect unknown");
 

@@ -65,8 +65,8 @@ public final class StuckRun {
                         ? RequestRefused.unknown("run", runId)
                         : RequestRefused.notNow(RunSentences.NOTHING_STUCK);
             }
-            transcript.note(runId, "%s had what was stuck tried again.".formatted(visitor.person()));
-            audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried what was stuck")
+            transcript.note(runId, "%s retried the stuck step.".formatted(visitor.person()));
+            audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried the stuck step")
                     .withRun(runId));
             if (!jobs.isEmpty()) {
                 // only one attempt, so that the person sees the result at once

@@ -23,7 +23,8 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
         fine(Evidence.FINE),
         answered(Evidence.ANSWERED),
         unknown(Evidence.UNKNOWN),
-        underway(Evidence.UNDERWAY);
+        underway(Evidence.UNDERWAY),
+        errors("(%s or %s)".formatted(Evidence.ANSWERED, Evidence.UNKNOWN));
 
         private final String condition;
 
@@ -38,7 +39,7 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
                     return how;
                 }
             }
-            throw RequestRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway");
+            throw RequestRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway, errors");
         }
     }
 

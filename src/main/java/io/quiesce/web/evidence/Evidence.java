@@ -1,5 +1,6 @@
 package io.quiesce.web.evidence;
 
+import java.util.TreeMap;
 import static java.time.ZoneOffset.UTC;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,7 +46,8 @@ public final class Evidence {
     private static final String COMMANDS =
             """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
-                coalesce(detail, '') as detail, (%s) as is_change, sentence, script_sha256,
+                coalesce(detail, '') as detail, (%s) as is_change, sentence, script_sha256, cancelled,
+                (select w.instance_id from work w where w.id = c.work_id) as instance_id,
                 (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
             from command c"""
                     .formatted(ACTS);
@@ -84,6 +86,17 @@ public final class Evidence {
                 .param(runId)
                 .query(String.class)
                 .list();
+    }
+
+    /** Maps each drain to the time of its last sample. */
+    public Map<String, Instant> drainTimes(String runId) {
+        Map<String, Instant> times = new TreeMap<>();
+        jdbc.sql("select drain, max(taken_at) from sample where root_id = ? group by drain")
+                .param(runId)
+                .query(row -> {
+                    times.put(row.getString(1), row.getTimestamp(2).toInstant());
+                });
+        return times;
     }
 
     /** Returns a drain with its latest {@code atMost} samples. */
@@ -181,6 +194,18 @@ public final class Evidence {
         return withOutputs(sent, ALL_CHARACTERS);
     }
 
+    /** Returns these commands with the beginning of their output, in no particular order. */
+    List<ListedCommand> findCommands(List<Long> numbers, UnaryOperator<String> names) {
+        if (numbers.isEmpty()) {
+            return List.of();
+        }
+        List<ListedCommand> sent = jdbc.sql(COMMANDS + " where no in (:numbers)")
+                .param("numbers", numbers)
+                .query(commandRows(names))
+                .list();
+        return withOutputs(sent, FIRST_CHARACTERS);
+    }
+
     private List<ListedCommand> withOutputs(List<ListedCommand> sent, int characters) {
         if (sent.isEmpty()) {
             return List.of();
@@ -231,6 +256,7 @@ public final class Evidence {
                 row.getLong("no"),
                 step,
                 names.apply(step),
+                row.getString("instance_id"),
                 row.getString("node"),
                 row.getString("kind"),
                 row.getBoolean("is_change"),
@@ -243,6 +269,7 @@ public final class Evidence {
                 ended == null ? null : Math.max(0, Duration.between(sent, ended).toMillis()),
                 row.getString("outcome"),
                 row.getObject("exit_code", Integer.class),
+                row.getBoolean("cancelled"),
                 row.getString("detail"),
                 null,
                 null);

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
  * One command line on one node.
  *
  * @param stepName the step's label in the diagram
+ * @param instance the process instance whose step sent it; null if that is not recorded
+ * @param cancelled whether Quiesce stopped waiting for it; its effect is unknown
  * @param change whether it may have changed something; false for a read-only command and a query to a BMC
  * @param sentence the first comment line of its script; null if it ran none
  * @param input its standard input, or its script with the files that it uses; null if it has neither
@@ -18,6 +20,7 @@ public record ListedCommand(
         long no,
         String step,
         String stepName,
+        @Nullable String instance,
         String node,
         String kind,
         boolean change,
@@ -30,13 +33,14 @@ public record ListedCommand(
         @Nullable Long millis,
         @Nullable String outcome,
         @Nullable Integer exit,
+        boolean cancelled,
         String detail,
         @Nullable ListedOutput out,
         @Nullable ListedOutput err) {
 
     ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
         return new ListedCommand(
-                no, step, stepName, node, kind, change, line, sentence, input, person, sent, ended, millis, outcome,
-                exit, detail, out, err);
+                no, step, stepName, instance, node, kind, change, line, sentence, input, person, sent, ended, millis, outcome,
+                exit, cancelled, detail, out, err);
     }
 }

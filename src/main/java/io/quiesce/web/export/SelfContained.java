@@ -56,6 +56,7 @@ record SelfContained(List<String> libraries, String script, String style, String
                         "runs/bar.css",
                         "runs/run.css",
                         "runs/answer.css",
+                        "runs/steps.css",
                         "runs/signs.css",
                         "runs/plan.css",
                         "runs/series.css",

@@ -1,5 +1,6 @@
 package io.quiesce.web.history;
 
+import io.quiesce.core.facts.RunEnding;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Debt;
@@ -48,6 +49,11 @@ public record RunFacts(
         }
         Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);
         return tone == Tone.good && !owed.isEmpty() ? Tone.remarks : tone;
+    }
+
+    /** Returns the word for this status. A run that did not finish is named after the cause. */
+    public String label(Tone tone) {
+        return tone == Tone.bad && !isActive() ? RunEnding.label(outcome) : tone.label();
     }
 
     private Tone planTone() {

@@ -2,11 +2,12 @@ package io.quiesce.web.history;
 
 /** The status of a run or a cluster. It selects the icon, the colour and the label on the pages. */
 public enum Tone {
-    waits("Waits for a person"),
-    work("At work"),
+    waits("Waiting for an answer"),
+    work("Running"),
     good("Done"),
-    remarks("Done, with remarks"),
-    bad("Not done"),
+    remarks("Done, with warnings"),
+    /** The label is that of an active run; see {@link RunFacts#label} for one that has ended. */
+    bad("Stuck"),
     /** Neutral: not known to be good or bad. */
     over("Ended");
 

@@ -1,5 +1,7 @@
 package io.quiesce.web.live;
 
+import java.time.Instant;
+import io.quiesce.record.results.ResultSummary;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.evidence.CommandTally;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param kept why the cluster stays leased after the run's end, or will; null otherwise
  * @param drain the drain that was asked for, or the latest one; null before the first sample
  * @param drains the names of all drains of the run, the earliest first
+ * @param drainTimes when each drain was last sampled
+ * @param results what the steps have proved, without the rows
  * @param commands the last commands, the newest first
  * @param grid the command outcomes per node and step, ordered by their first command
  * @param spans the periods in which steps, tasks and called processes were active, ordered by start
@@ -50,6 +54,7 @@ public record LiveRun(
         RunSummary answer,
         ClusterView cluster,
         @Nullable PlanAnswer plan,
+        boolean hasPlan,
         @Nullable FinalCheck finalCheck,
         @Nullable SeriesView series,
         @Nullable String partOf,
@@ -62,6 +67,8 @@ public record LiveRun(
         @Nullable KeptReason kept,
         @Nullable DrainChart drain,
         List<String> drains,
+        Map<String, Instant> drainTimes,
+        List<ResultSummary> results,
         List<ListedCommand> commands,
         long commandCount,
         List<CommandTally> grid,

@@ -31,20 +31,20 @@ public final class NodeWords {
                                 same.getValue(),
                                 "has",
                                 "have",
-                                "not been seen to reboot, but may have received the reboot command");
+                                "no confirmed reboot, but may have received the reboot command");
                     case ACCEPTED ->
                         sentence(
                                 same.getValue(),
                                 "has",
                                 "have",
-                                "accepted the reboot command. Until a finished boot is seen, it may still go down");
+                                "accepted the reboot command. The reboot is not confirmed yet, and may still happen");
                     case REBOOTED -> sentence(same.getValue(), "has", "have", "rebooted");
                     case NOT_NEEDED -> sentence(same.getValue(), "needs", "need", "no reboot");
                 })
                 .collect(Collectors.joining(" "));
     }
 
-    /** Such as {@code db-1 is off. db-2 was on when last asked.} */
+    /** Such as {@code db-1 is off. db-2 was on at the last check.} */
     public static String presence(List<SeenNodes.LastSighting> nodes) {
         Function<NodePresence, List<String>> those = presence -> nodes.stream()
                 .filter(node -> node.presence() == presence)
@@ -54,7 +54,7 @@ public final class NodeWords {
         return Stream.of(
                         sentence(those.apply(NodePresence.DOWN), "is", "are", "off"),
                         sentence(those.apply(NodePresence.UNKNOWN), "does", "do", "not answer"),
-                        sentence(on, "was", "were", "on when last asked"))
+                        sentence(on, "was", "were", "on at the last check"))
                 .filter(sentence -> !sentence.isEmpty())
                 .collect(Collectors.joining(" "));
     }

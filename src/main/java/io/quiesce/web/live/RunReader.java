@@ -1,5 +1,6 @@
 package io.quiesce.web.live;
 
+import io.quiesce.record.results.StepResults;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.web.control.KeptReason;
@@ -44,6 +45,8 @@ public final class RunReader {
     private final SeriesViews series;
     private final TransactionTemplate oneConnection;
     private final FinalChecks finalChecks;
+    private final StepResults results;
+    private final WholePlans plans;
 
     RunReader(
             RunList runs,
@@ -54,7 +57,9 @@ public final class RunReader {
             RunObstacles obstacles,
             SeriesViews series,
             PlatformTransactionManager transactions,
-            FinalChecks finalChecks) {
+            FinalChecks finalChecks, StepResults results, WholePlans plans) {
+        this.plans = plans;
+        this.results = results;
         this.runs = runs;
         this.activityQueries = activityQueries;
         this.evidence = evidence;
@@ -146,6 +151,7 @@ public final class RunReader {
                 finalCheck == null ? top.summary() : top.summary().advisedBy(finalCheck, top.cluster()),
                 top.cluster(),
                 top.plan(),
+                plans.exists(runId),
                 finalCheck,
                 progress.series(),
                 progress.partOf(),
@@ -158,6 +164,8 @@ public final class RunReader {
                 kept,
                 wantedDrain == null ? progress.latestDrain() : drain(runId, progress.drains(), wantedDrain),
                 progress.drains(),
+                evidence.drainTimes(runId),
+                results.findSummaries(runId),
                 evidence.commands(runId, CommandQuery.ALL, commands, NEWEST, progress.labels()),
                 evidence.count(runId, CommandQuery.ALL),
                 evidence.grid(runId, progress.labels()),

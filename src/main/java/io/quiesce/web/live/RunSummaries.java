@@ -101,7 +101,7 @@ final class RunSummaries {
                 && summary.tone() == Tone.remarks
                 && run.owed().isEmpty();
         RunSummary ofEnd = leavesNodes
-                ? new RunSummary(summary.tone(), summary.sentence(), "Read below which nodes are left.")
+                ? new RunSummary(summary.tone(), summary.sentence(), "Review the nodes that were left out.")
                 : summary;
         return new Top(ofEnd.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
     }

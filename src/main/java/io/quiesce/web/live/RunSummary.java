@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
 public record RunSummary(
         Tone tone, String word, String sentence, String headline, String todo, @Nullable NextRunbook next) {
 
-    private static final String BROKEN = "%s: a step broke, and the run does not go on by itself.";
-    private static final String TRY_AGAIN = "Read below what broke. Fix the cause, then choose Try again.";
-    static final String ANSWER = "Answer below. The run stands still until somebody does.";
-    private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
+    private static final String BROKEN = "%s: a step is stuck, and the run cannot continue.";
+    private static final String TRY_AGAIN = "Fix the cause of the error, then choose Try again.";
+    static final String ANSWER = "Answer the question. The run waits until somebody does.";
+    private static final String NO_ACTION = "No action needed.";
 
-    private static final String STILL_IN_EFFECT = "Read below what is still in effect.";
+    private static final String STILL_IN_EFFECT = "Review what is still in effect.";
     private static final int MAX_NAMED = 5;
 
     /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
@@ -72,10 +72,10 @@ public record RunSummary(
             return new RunSummary(Tone.bad, BROKEN.formatted(run.place()), TRY_AGAIN);
         }
         String activity =
-                tasks.isEmpty() ? currentActivity(run, spans) : tasks.get(0).name() + " waits for an answer";
+                tasks.isEmpty() ? currentActivity(run, spans) : tasks.get(0).name() + " is waiting for an answer";
         String sentence = "%s: %s.%s".formatted(run.place(), activity, drainProgress(drain, spans, now));
         return tasks.isEmpty()
-                ? new RunSummary(Tone.work, sentence, LET_IT_WORK)
+                ? new RunSummary(Tone.work, sentence, NO_ACTION)
                 : new RunSummary(Tone.waits, sentence, ANSWER);
     }
 
@@ -91,7 +91,7 @@ public record RunSummary(
         Tone shown = tone == Tone.good && isUnexpected ? Tone.remarks : tone;
         return new RunSummary(
                 shown,
-                shown.label(),
+                run.label(shown),
                 sentence,
                 state == null || hasLoss(run.owed()) || (state.off() && tone != Tone.good)
                         ? sentence
@@ -117,10 +117,11 @@ public record RunSummary(
 
     private String advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
         if (cluster.heldBy() != null) {
-            return "Look at the run that holds %s now. It may be waiting for an answer.".formatted(run.cluster());
+            return "Another run has locked %s. It may be waiting for an answer.".formatted(run.cluster());
         }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
-            return "Follow the warning first.";
+            // a warning says itself when it matters, which need not be before the next run
+            return "Note the warning.";
         }
         if (tone == Tone.remarks) {
             return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)
@@ -138,9 +139,9 @@ public record RunSummary(
             return "Wait until the state is checked.";
         }
         if (state != null) {
-            return state.problems().isEmpty() ? "Nothing." : STILL_IN_EFFECT;
+            return state.problems().isEmpty() ? NO_ACTION : "Fix the problems that the cluster's page lists.";
         }
-        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
+        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "No action needed for this run.";
     }
 
     /** A later check has shown that the run's warning is over, and with it the debt of unflushed data. */
@@ -148,19 +149,19 @@ public record RunSummary(
         List<Debt> rest = run.owed().stream()
                 .filter(debt -> debt.kind() != DebtKind.UNFLUSHED)
                 .toList();
-        return "The warning about unflushed data is over: the hosts were checked since."
+        return "The warning about unflushed data no longer applies: a later check has cleared it."
                 + (rest.isEmpty() ? "" : " " + debtAdvice(rest));
     }
 
     /** The words before the button of a run that is not done. */
     private static String leadToRepair(ClusterView cluster, @Nullable ShownState state) {
         if (!cluster.openChanges().isEmpty()) {
-            return "Put back what is still in effect:";
+            return "To undo the changes that are still in effect:";
         }
         if (state == null) {
-            return "Quiesce has no record of anything that it must put back.";
+            return "Quiesce has recorded no change that needs undoing.";
         }
-        return state.problems().isEmpty() ? "Nothing has to be put back." : "See to what is still in effect:";
+        return state.problems().isEmpty() ? "Nothing needs undoing." : "To repair the cluster:";
     }
 
     /** Puts the answer of a plan first, for a run that waits for its approval or that was plan-only. */
@@ -174,7 +175,7 @@ public record RunSummary(
         }
         boolean isReady = tone == Tone.good;
         String verdict = isReady ? ": the plan could be approved." : ": the plan has warnings.";
-        String advice = isReady ? "Nothing." : "Read the warnings. An approver would have to accept them.";
+        String advice = isReady ? NO_ACTION : "Read the warnings. An approver would have to accept them.";
         return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
     }
 
@@ -189,9 +190,9 @@ public record RunSummary(
     static RunSummary ofScheduled(RunFacts run, WaitingRun waiting) {
         String sentence = waiting.obstacle().isEmpty()
                 ? "%s: approved, and starts at %s.".formatted(run.place(), TimeFormat.text(waiting.notBefore()))
-                : "%s: waits for the cluster until %s.".formatted(run.place(), TimeFormat.text(waiting.missedAt()));
+                : "%s: waiting for the cluster lock until %s.".formatted(run.place(), TimeFormat.text(waiting.missedAt()));
         String todo = waiting.obstacle().isEmpty()
-                ? "Nothing. Until then other runs may work on the cluster. Abort cancels this run."
+                ? "No action needed. Until then other runs may work on the cluster. Abort cancels this run."
                 : waiting.obstacle();
         return new RunSummary(Tone.work, "Scheduled", sentence, sentence, todo, null);
     }
@@ -202,7 +203,7 @@ public record RunSummary(
 
     /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
     RunSummary waitingForTurn() {
-        String turn = " A step waits for its turn, because Quiesce already does as many as its settings allow.";
+        String turn = " A step is queued, because all workers are busy.";
         return tone == Tone.work ? new RunSummary(tone, sentence + turn, todo) : this;
     }
 
@@ -212,8 +213,8 @@ public record RunSummary(
         String todo =
                 switch (tone) {
                     case remarks -> debtAdvice(run.owed());
-                    case bad -> "Read the decisions and notes below for the reason.";
-                    default -> "Nothing.";
+                    case bad -> "The decisions and the last step show the reason.";
+                    default -> NO_ACTION;
                 };
         return new RunSummary(tone, sentence, todo);
     }
@@ -231,8 +232,8 @@ public record RunSummary(
             return "Bring back what is missing. The run that found it has the details under Before and after.";
         }
         return things.isEmpty()
-                ? "Read the notes below. They say what did not go as planned."
-                : "See to what is left: %s.".formatted(things);
+                ? "The notes in the timeline say what did not go as planned."
+                : "Needs attention: %s.".formatted(things);
     }
 
     /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */

@@ -16,7 +16,7 @@ import java.util.Locale;
 final class SeriesSummary {
 
     private static final String LET_IT_WORK =
-            "Nothing. If a step fails or times out, nothing further is started, and people are asked.";
+            "No action needed. If a step fails or times out, the run stops and asks you.";
 
     private static final String ENDING = "Wait. A run that is past its point of no return brings its node back first,"
             + " and asks you if the node stays down. Then the cluster lock is released.";
@@ -30,7 +30,7 @@ final class SeriesSummary {
             return series.planned() < all
                     ? new RunSummary(
                             Tone.work,
-                            "%s: %d of %d plans are made.".formatted(cluster, series.planned(), all),
+                            "%s: %d of %d plans are ready.".formatted(cluster, series.planned(), all),
                             usual.todo())
                     : usual;
         }
@@ -39,12 +39,12 @@ final class SeriesSummary {
         if (current != null && current.broken()) {
             return new RunSummary(
                     Tone.bad,
-                    "%s A step broke on %s.".formatted(progress, current.turn()),
+                    "%s A step is stuck on %s.".formatted(progress, current.turn()),
                     "Open its steps and output below. Fix the cause, then choose Try again there.");
         }
         if (current != null && current.asks()) {
             return new RunSummary(
-                    Tone.waits, "%s %s waits for an answer.".formatted(progress, current.turn()), RunSummary.ANSWER);
+                    Tone.waits, "%s %s is waiting for an answer.".formatted(progress, current.turn()), RunSummary.ANSWER);
         }
         if (isAborted) {
             String waits = current == null ? "" : " The run on %s is still ending.".formatted(current.turn());

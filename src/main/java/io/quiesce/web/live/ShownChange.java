@@ -1,5 +1,7 @@
 package io.quiesce.web.live;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.web.control.StartButton;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -12,4 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param repair starts the runbook that puts it back; null if none is known, and for a command that still runs
  */
 public record ShownChange(
-        String node, String kind, String phrase, String run, Instant since, @Nullable StartButton repair) {}
+        String node, String kind, String phrase, String run, Instant since, @Nullable StartButton repair) {
+
+    static final String WAIT_OR_REBOOT = "Wait until the node has gone down, or reboot it.";
+
+    /** Says how the change ends. */
+    @JsonProperty
+    public String advice() {
+        return switch (kind) {
+            case OpenChange.SHUTDOWN, OpenChange.REBOOT -> WAIT_OR_REBOOT;
+            case OpenChange.PATCH, OpenChange.COMMAND -> "Wait until it has ended, then check the cluster again.";
+            default -> repair == null ? "Undo it by hand, then check the cluster again." : "Run “%s”.".formatted(repair.label());
+        };
+    }
+}

@@ -1,5 +1,6 @@
 package io.quiesce.web.live;
 
+import java.util.function.Function;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.changes.OpenChanges;
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the open changes that the page of a run lists, each with its repair. Thread-safe. */
 @Component
-final class ShownChanges {
+public final class ShownChanges {
 
     private final OpenChanges changes;
     private final ChildRuns children;
@@ -43,16 +44,27 @@ final class ShownChanges {
         }
         Set<String> own = new HashSet<>(Set.of(run.id()));
         children.ofParent(run.id()).forEach(child -> own.add(child.id()));
+        List<OpenChanges.Entry> listed = open.stream().filter(entry -> isLast || own.contains(entry.runId())).toList();
+        return withRepairs(run.cluster(), listed, ends, entry -> run.id());
+    }
+
+    /** Returns all open changes of a cluster. */
+    public List<ShownChange> findAll(String cluster, RunbookEnds ends) {
+        return withRepairs(cluster, changes.entries(cluster), ends, OpenChanges.Entry::runId);
+    }
+
+    /** @param reasonFrom gives the run whose reason the repair's form suggests */
+    private List<ShownChange> withRepairs(
+            String cluster, List<OpenChanges.Entry> open, RunbookEnds ends, Function<OpenChanges.Entry, String> reasonFrom) {
         Map<String, RunFacts> makers = runs.factsById(open.stream().map(OpenChanges.Entry::runId));
         return open.stream()
-                .filter(entry -> isLast || own.contains(entry.runId()))
                 // the first repair is the main button, and service comes before another reboot
                 .sorted(Comparator.comparing(entry -> entry.change().is(OpenChange.FAILED_PATCH)))
                 .map(entry -> {
                     OpenChange change = entry.change();
                     StartButton repair = remedy(change, makers.get(entry.runId()), ends)
-                            .flatMap(remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()))
-                            .map(button -> button.after(run.id()))
+                            .flatMap(remedy -> buttons.of(cluster, remedy, ends.runbooks()))
+                            .map(button -> button.after(reasonFrom.apply(entry)))
                             .orElse(null);
                     return new ShownChange(
                             change.node(), change.kind(), change.phrase(), entry.runId(), entry.since(), repair);

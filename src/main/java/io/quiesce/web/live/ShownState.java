@@ -59,7 +59,7 @@ public record ShownState(
     /** What one check says about one node, such as {@code osd.3, osd.4 down}. */
     public record NodeLine(CheckStatus status, String text) {}
 
-    static ShownState of(ClusterState state) {
+    public static ShownState of(ClusterState state) {
         List<String> passed = state.checks().stream()
                 .filter(check -> check.status() == CheckStatus.OK)
                 .map(check ->

@@ -16,7 +16,7 @@ public final class StateWords {
 
     private StateWords() {}
 
-    /** Such as {@code ceph-lab serves no data: 5 of 5 OSDs are down.} The reason is the worst result. */
+    /** Such as {@code ceph-lab is down: 5 of 5 OSDs are down.} The reason is the worst result. */
     public static String headline(ClusterState state) {
         List<CheckResult> problems = state.problems();
         return verdict(state) + (problems.isEmpty() || state.shutDown() ? "." : ": " + located(state, problems.get(0)));
@@ -33,7 +33,7 @@ public final class StateWords {
             return headline(state);
         }
         String verdict = state.service() == ClusterState.Service.DEGRADED
-                ? state.cluster() + " serves data, but is degraded"
+                ? state.cluster() + " is degraded, but still in service"
                 : verdict(state);
         return state.problems().stream()
                 .filter(problem -> !repeats(problem, listed))
@@ -72,13 +72,13 @@ public final class StateWords {
                 : "%s (%s).".formatted(sentence.substring(0, sentence.length() - 1), Naming.firstFew(hosts, MAX_HOSTS));
     }
 
-    /** Such as {@code ceph-lab serves no data}, without a full stop. */
+    /** Such as {@code ceph-lab is down}, without a full stop. */
     public static String verdict(ClusterState state) {
         String verdict =
                 switch (state.service()) {
-                    case SERVES_DATA -> "%s serves data";
+                    case SERVES_DATA -> "%s is healthy";
                     case DEGRADED -> "%s is degraded";
-                    case SERVES_NO_DATA -> state.shutDown() ? "%s is off, as planned" : "%s serves no data";
+                    case SERVES_NO_DATA -> state.shutDown() ? "%s is off, as planned" : "%s is down";
                     case UNKNOWN -> "The state of %s is unknown";
                 };
         return verdict.formatted(state.cluster());

@@ -35,6 +35,6 @@ record ClusterUse(Lease lease, @Nullable RunFacts holder, boolean asks, @Nullabl
             return kept.label();
         }
         String runbook = holder == null ? lease.runbook() : holder.runbook().name();
-        return "“%s” %s".formatted(runbook, asks ? "waits for an answer" : "is at work");
+        return "“%s” %s".formatted(runbook, asks ? "is waiting for an answer" : "is running");
     }
 }

@@ -38,7 +38,7 @@ record Headline(Sign sign, String sentence, String detail) {
         if (questions > 0) {
             activity.add(questions(questions, longest));
         }
-        String noQuestion = questions == 0 ? "No question is open." : "";
+        String noQuestion = questions == 0 ? "No open questions." : "";
         Sign gravest = Stream.concat(troubles.stream(), activity.stream())
                 .map(Statement::sign)
                 .min(Comparator.naturalOrder())
@@ -47,6 +47,17 @@ record Headline(Sign sign, String sentence, String detail) {
             return new Headline(gravest, text(troubles), (text(activity) + " " + noQuestion).strip());
         }
         return activity.isEmpty() ? calm(clusters, noQuestion, now) : new Headline(gravest, text(activity), noQuestion);
+    }
+
+    /** Adds the nodes that have not yet obeyed a shutdown or a reboot. A headline with such a node is never green. */
+    Headline withNodesAtRisk(List<String> nodes) {
+        if (nodes.isEmpty()) {
+            return this;
+        }
+        String warning = Naming.firstFew(nodes, NAMED) + " may still go down.";
+        return sign.isTrouble()
+                ? new Headline(sign, sentence + " " + warning, detail)
+                : new Headline(Sign.warning, warning, (sentence + " " + detail).strip());
     }
 
     private static List<Statement> troubles(List<ClusterNow> clusters, long stuck) {
@@ -72,7 +83,7 @@ record Headline(Sign sign, String sentence, String detail) {
             }
         }
         // the run of a site holds several clusters
-        return firstFew(runs.stream().distinct().toList(), "have a run at work.");
+        return firstFew(runs.stream().distinct().toList(), "have an active run.");
     }
 
     private static List<Statement> firstFew(List<Statement> all, String predicate) {
@@ -93,8 +104,8 @@ record Headline(Sign sign, String sentence, String detail) {
         return new Statement(
                 Sign.waits,
                 count == 1
-                        ? "1 question has waited for %s.".formatted(time)
-                        : "%d questions wait, the first for %s.".formatted(count, time));
+                        ? "1 open question, asked %s ago.".formatted(time)
+                        : "%d open questions, the oldest asked %s ago.".formatted(count, time));
     }
 
     private static Headline calm(List<ClusterNow> clusters, String noQuestion, Instant now) {
@@ -104,16 +115,16 @@ record Headline(Sign sign, String sentence, String detail) {
                 .toList();
         int count = serving.size();
         if (count == 0) {
-            return new Headline(Sign.over, "No run is at work. No cluster has a current check.", noQuestion);
+            return new Headline(Sign.over, "No active runs. No cluster has a current check.", noQuestion);
         }
         String detail = noQuestion + oldCheck(serving, now).orElse("");
         if (count < clusters.size()) {
-            String sentence = "%d of %d clusters %s data. The rest is not checked."
-                    .formatted(count, clusters.size(), Naming.verb(count, "serves", "serve"));
+            String sentence = "%d of %d clusters %s healthy. The rest have no current check."
+                    .formatted(count, clusters.size(), Naming.verb(count, "is", "are"));
             return new Headline(Sign.over, sentence, detail);
         }
-        String all = count == 1 ? clusters.get(0).name() + " serves" : "All " + count + " clusters serve";
-        return new Headline(Sign.good, all + " data.", detail);
+        String all = count == 1 ? clusters.get(0).name() + " is" : "All " + count + " clusters are";
+        return new Headline(Sign.good, all + " healthy.", detail);
     }
 
     private static Optional<String> oldCheck(List<ClusterState> states, Instant now) {

@@ -1,5 +1,14 @@
 package io.quiesce.web.overview;
 
+import java.util.Optional;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Site;
+import io.quiesce.inventory.Cluster;
+import org.jspecify.annotations.Nullable;
+import io.quiesce.web.live.ShownChanges;
+import java.util.function.Function;
+import io.quiesce.web.live.LeftBehind;
+import io.quiesce.web.live.ClusterWarnings;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
@@ -58,7 +67,7 @@ public final class Overview {
     private final StartableRunbooks startable;
     private final StartButtons buttons;
     private final ClusterStatus status;
-    private final Cautions cautions;
+    private final ClusterWarnings warnings;
     private final ZoneId zone;
     private final Clock clock;
     private final TransactionTemplate oneConnection;
@@ -66,6 +75,8 @@ public final class Overview {
     private final InventoryNotices notices;
     private final WaitingRuns waitingRuns;
     private final Plans plans;
+    private final ShownChanges changes;
+    private final RunTones tones;
 
     Overview(
             ClusterStates states,
@@ -75,14 +86,16 @@ public final class Overview {
             StartableRunbooks startable,
             StartButtons buttons,
             ClusterStatus status,
-            Cautions cautions,
+            ClusterWarnings warnings,
             ZoneId zone,
             Clock clock,
             PlatformTransactionManager transactions,
             Inventory inventory,
             InventoryNotices notices,
             WaitingRuns waitingRuns,
-            Plans plans) {
+            Plans plans, ShownChanges changes, RunTones tones) {
+        this.tones = tones;
+        this.changes = changes;
         this.states = states;
         this.runs = runs;
         this.search = search;
@@ -90,7 +103,7 @@ public final class Overview {
         this.startable = startable;
         this.buttons = buttons;
         this.status = status;
-        this.cautions = cautions;
+        this.warnings = warnings;
         this.zone = zone;
         this.clock = clock;
         this.oneConnection = new TransactionTemplate(transactions);
@@ -130,8 +143,8 @@ public final class Overview {
         }
     }
 
-    /** @param isApproved false while its plan is being made or waits for an answer */
-    public record ScheduledRun(RunFacts run, String time, boolean isApproved, String obstacle) {}
+    /** @param approver null while its plan is being made or waits for an answer */
+    public record ScheduledRun(RunFacts run, String time, @Nullable String approver, String obstacle) {}
 
     /** The content of the page of questions. */
     public record OpenQuestions(PageTime time, ListHead<AskingRun> waiting) {}
@@ -150,6 +163,29 @@ public final class Overview {
         return Objects.requireNonNull(oneConnection.execute(transaction -> read(waiting, stuck, atMost)));
     }
 
+    /** Returns the content of a cluster's page. */
+    public ClusterDetail cluster(Cluster cluster) {
+        String name = cluster.name();
+        PageTime time = new PageTime(clock.instant(), zone);
+        RunbookEnds ends = startable.ends();
+        ClusterNow now = states.all(waits.askingRunIds(), ends).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> RequestRefused.unknown("cluster", name));
+        List<RunFacts> recent = runs.facts(search.all(RunQuery.of(Map.of("cluster", name), zone), AT_FIRST));
+        Optional<Site> site = inventory.sites().stream().filter(each -> each.clusters().contains(name)).findFirst();
+        List<String> places = List.of(name, site.map(Site::name).orElse(name));
+        return new ClusterDetail(
+                time,
+                cluster,
+                site.orElse(null),
+                row(now, ends, warnings.read().apply(name), time),
+                changes.findAll(name, ends),
+                scheduledRuns().stream().filter(each -> places.contains(each.run().cluster())).toList(),
+                recent,
+                tones.of(recent));
+    }
+
     private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
         PageTime time = new PageTime(clock.instant(), zone);
         RunbookEnds ends = startable.ends();
@@ -161,9 +197,9 @@ public final class Overview {
                 ? Duration.ZERO
                 : Duration.between(waiting.first().get(0).task().since(), time.now());
         Headline headline = Headline.of(clusters, waiting.total(), longest, stuck.total(), time.now());
-        List<Caution> open = cautions.open();
+        Function<String, LeftBehind> left = warnings.read();
         List<ClusterRow> rows =
-                clusters.stream().map(cluster -> row(cluster, ends, open, time)).toList();
+                clusters.stream().map(cluster -> row(cluster, ends, left.apply(cluster.name()), time)).toList();
         List<SiteRow> sites = all.stream()
                 .flatMap(each -> inventory.site(each.name()).stream()
                         .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
@@ -171,7 +207,7 @@ public final class Overview {
         List<ScheduledRun> scheduled = scheduledRuns();
         return new FrontPageContent(
                 time,
-                headline,
+                headline.withNodesAtRisk(rows.stream().flatMap(row -> row.left().nodesAtRisk().stream()).toList()),
                 rows,
                 sites,
                 runsWithoutCluster(all, scheduled, atMost),
@@ -182,7 +218,7 @@ public final class Overview {
                 notices.now(ends.runbooks()));
     }
 
-    private ClusterRow row(ClusterNow cluster, RunbookEnds ends, List<Caution> open, PageTime time) {
+    private ClusterRow row(ClusterNow cluster, RunbookEnds ends, LeftBehind left, PageTime time) {
         List<StartableRunbook> runbooks = ends.runbooks();
         return new ClusterRow(
                 cluster,
@@ -192,9 +228,7 @@ public final class Overview {
                         remedy -> buttons.of(cluster.name(), remedy, runbooks),
                         run -> buttons.next(run, ends)),
                 StartMenu.of(cluster, runbooks, time.now()),
-                open.stream()
-                        .filter(each -> each.cluster().equals(cluster.name()))
-                        .toList());
+                left);
     }
 
     private List<EndedRun> endedRuns(RunbookEnds ends) {
@@ -209,11 +243,11 @@ public final class Overview {
         List<WaitingRun> waiting = waitingRuns.withoutLock();
         List<String> ids = waiting.stream().map(run -> run.lease().runId()).toList();
         Map<String, RunFacts> facts = runs.factsById(ids.stream());
-        Set<String> approved = plans.approvers(ids).keySet();
+        Map<String, String> approvers = plans.approvers(ids);
         return waiting.stream()
                 .flatMap(run -> Stream.ofNullable(facts.get(run.lease().runId()))
                         .map(its -> new ScheduledRun(
-                                its, TimeFormat.text(run.notBefore()), approved.contains(its.id()), run.obstacle())))
+                                its, TimeFormat.text(run.notBefore()), approvers.get(its.id()), run.obstacle())))
                 .toList();
     }
 

@@ -108,10 +108,10 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
 
     static String words(ClusterState state) {
         return switch (state.service()) {
-            case SERVES_DATA -> "serves data";
+            case SERVES_DATA -> "healthy";
             case DEGRADED -> "degraded";
             case UNKNOWN -> "unknown";
-            case SERVES_NO_DATA -> state.shutDown() ? "off, as planned" : "serves no data";
+            case SERVES_NO_DATA -> state.shutDown() ? "off, as planned" : "down";
         };
     }
 

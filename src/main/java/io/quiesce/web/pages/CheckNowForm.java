@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.view.RedirectView;
 
-/** Receives <i>Check now</i> from the front page, and leads back there. */
+/** Receives <i>Check now</i> from the front page or a cluster's page, and leads back there. */
 @Controller
 final class CheckNowForm {
 
@@ -25,7 +25,7 @@ final class CheckNowForm {
     }
 
     @PostMapping("/clusters/check")
-    RedirectView check(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+    RedirectView check(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, @RequestParam(defaultValue = "false") boolean detail, Visitor visitor) {
         visitor.require(Privilege.CHECK);
         if (clusters.isEmpty()) {
             throw RequestRefused.unexpected("cluster", "", "the name of at least one cluster");
@@ -36,8 +36,8 @@ final class CheckNowForm {
             }
         }
         clusters.forEach(name -> status.request(name, visitor.person()));
-        RedirectView front = new RedirectView("/", true);
-        front.setStatusCode(HttpStatus.SEE_OTHER);
-        return front;
+        RedirectView back = new RedirectView(detail ? "/clusters/" + clusters.get(0) : "/", true);
+        back.setStatusCode(HttpStatus.SEE_OTHER);
+        return back;
     }
 }

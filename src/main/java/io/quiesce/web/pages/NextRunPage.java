@@ -135,7 +135,7 @@ final class NextRunPage {
         StartButton button = remaining
                 .button(run)
                 .orElseThrow(() -> RequestRefused.notNow(
-                        "This run is not the latest series, is still at work, or has left no node."));
+                        "This run is not the latest series, is still running, or has left no node."));
         return starter.begunBy(button, run.cluster())
                 .map(NextRunPage::toRun)
                 .orElseGet(() -> askOrStart(button, run.cluster(), run.reason(), remaining.values(runId), request));

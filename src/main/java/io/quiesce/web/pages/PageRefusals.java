@@ -34,7 +34,7 @@ final class PageRefusals {
         HttpStatus status = HttpStatus.valueOf(refused.status());
         ModelAndView page = new ModelAndView("run-refused", status);
         page.addObject("sentence", refused.sentence());
-        page.addObject("title", isAttempt ? "This was not done" : status.getReasonPhrase());
+        page.addObject("title", isAttempt ? "Request refused" : status.getReasonPhrase());
         page.addObject("back", request.getRequestURI().startsWith("/in-advance") ? "/in-advance" : null);
         frame.fill(model, request);
         return page;

@@ -40,13 +40,13 @@ final class RunControlApi {
     @PostMapping("/runs/{runId}/retry")
     ResponseEntity<ControlReceipt> retry(@PathVariable String runId, Visitor visitor) {
         stuck.retry(runId, visitor);
-        return ResponseEntity.accepted().body(new ControlReceipt(runId, "What was stuck is being tried again."));
+        return ResponseEntity.accepted().body(new ControlReceipt(runId, "Retrying the stuck step."));
     }
 
     /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
     @PostMapping(path = "/runs/{runId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
     ControlReceipt giveBack(@PathVariable String runId, @RequestBody ReasonBody request, Visitor visitor) {
         kept.giveBack(runId, visitor, request.reason());
-        return new ControlReceipt(runId, "The cluster is free again.");
+        return new ControlReceipt(runId, "The cluster is unlocked.");
     }
 }

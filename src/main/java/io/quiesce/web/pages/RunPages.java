@@ -56,7 +56,6 @@ final class RunPages {
         LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> runs.unknown(runId));
         model.addAttribute("run", live.run());
         model.addAttribute("missing", runs.deletedPhases(runId));
-        model.addAttribute("hasPlan", plans.exists(runId));
         model.addAttribute("answer", live.answer());
         model.addAttribute("partOf", live.partOf());
         String cluster = live.run().cluster();
@@ -68,9 +67,6 @@ final class RunPages {
         model.addAttribute("mayStart", privileges.mayStart(visitor, cluster) && !held.containsKey(cluster));
         model.addAttribute("maySteer", privileges.allow(visitor, Privilege.STEER_SERIES, cluster));
         model.addAttribute("mayAbort", privileges.allow(visitor, Privilege.ABORT, cluster));
-        model.addAttribute(
-                "mayCheck",
-                visitor.has(Privilege.CHECK) && inventory.cluster(cluster).isPresent());
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
         model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "run";

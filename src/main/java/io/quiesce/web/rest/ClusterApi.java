@@ -1,5 +1,9 @@
 package io.quiesce.web.rest;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
+import io.quiesce.web.live.LeftBehind;
+import io.quiesce.web.live.ClusterWarnings;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.api.Check;
 import io.quiesce.core.api.ClusterEntry;
@@ -47,7 +51,7 @@ final class ClusterApi {
 
     private final Inventory inventory;
     private final ClusterStatus status;
-    private final Cautions cautions;
+    private final ClusterWarnings warnings;
     private final ClusterNodes nodes;
     private final Leases leases;
     private final Holds holds;
@@ -56,14 +60,14 @@ final class ClusterApi {
     ClusterApi(
             Inventory inventory,
             ClusterStatus status,
-            Cautions cautions,
+            ClusterWarnings warnings,
             ClusterNodes nodes,
             Leases leases,
             Holds holds,
             HoldRequests holdRequests) {
         this.inventory = inventory;
         this.status = status;
-        this.cautions = cautions;
+        this.warnings = warnings;
         this.nodes = nodes;
         this.leases = leases;
         this.holds = holds;
@@ -113,7 +117,7 @@ final class ClusterApi {
         // first, so that "not checking" never comes with a state from before the check
         Set<String> checking = status.beingChecked();
         Map<String, ClusterState> states = status.all();
-        List<Caution> open = cautions.open();
+        Function<String, LeftBehind> left = warnings.read();
         Map<String, List<NodeSeen>> seen = nodes.all();
         Map<String, String> holders = new HashMap<>();
         leases.all().forEach(lease -> holders.put(lease.cluster(), lease.runId()));
@@ -123,7 +127,7 @@ final class ClusterApi {
                         cluster,
                         Optional.ofNullable(states.get(cluster.name())),
                         checking.contains(cluster.name()),
-                        open,
+                        left.apply(cluster.name()),
                         seen.getOrDefault(cluster.name(), List.of()),
                         holders.get(cluster.name()),
                         holdEntry(held.get(cluster.name()))))
@@ -134,7 +138,7 @@ final class ClusterApi {
             Cluster cluster,
             Optional<ClusterState> state,
             boolean checking,
-            List<Caution> open,
+            LeftBehind left,
             List<NodeSeen> nodes,
             @Nullable String heldBy,
             @Nullable HoldEntry hold) {
@@ -157,11 +161,7 @@ final class ClusterApi {
                 state.stream()
                         .flatMap(its -> its.checks().stream().map(check -> check(check, its)))
                         .toList(),
-                open.stream()
-                        .filter(caution -> caution.cluster().equals(cluster.name()))
-                        .map(Caution::text)
-                        .distinct()
-                        .toList(),
+                Stream.concat(left.warnings().stream(), left.stillInEffect().stream()).toList(),
                 RunBodies.nodes(nodes),
                 state.map(ClusterState::reboots).map(DueReboots::needed).orElse(List.of()),
                 heldBy,

@@ -40,6 +40,7 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
                         "/runs/**",
                         "/in-advance/**",
                         "/holds/**",
+                        "/clusters/*",
                         "/questions",
                         "/start/**",
                         "/readiness")

@@ -1,0 +1,45 @@
+package io.quiesce.web.live;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.time.Instant;
+import java.util.Map;
+import java.util.List;
+import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lease.Leases;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.core.facts.Caution;
+import org.springframework.stereotype.Component;
+
+/** Reads what runs have left on all clusters, with a fixed number of queries. Thread-safe. */
+@Component
+public final class ClusterWarnings {
+
+    private final Cautions cautions;
+    private final OpenChanges changes;
+    private final Leases leases;
+
+    ClusterWarnings(Cautions cautions, OpenChanges changes, Leases leases) {
+        this.cautions = cautions;
+        this.changes = changes;
+        this.leases = leases;
+    }
+
+    /** Returns a lookup by cluster. The changes of the run that holds the lock are work in progress, and are left out. */
+    public Function<String, LeftBehind> read() {
+        List<Caution> open = cautions.open();
+        Map<String, List<OpenChanges.Entry>> entries = changes.findAll();
+        Set<String> ended = leases.runsWithEffectUnknown();
+        Map<String, Instant> lockedAt = leases.all().stream()
+                .filter(lease -> !ended.contains(lease.runId()))
+                .collect(Collectors.toMap(Lease::cluster, Lease::takenAt));
+        return cluster -> new LeftBehind(
+                open.stream().filter(caution -> caution.cluster().equals(cluster)).toList(),
+                entries.getOrDefault(cluster, List.of()).stream()
+                        .filter(entry -> entry.since().isBefore(lockedAt.getOrDefault(cluster, Instant.MAX)))
+                        .map(OpenChanges.Entry::change)
+                        .toList());
+    }
+}

@@ -1,0 +1,59 @@
+package io.quiesce.web.overview;
+
+import java.util.Objects;
+import io.quiesce.core.facts.Remedy;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.history.Tone;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.live.ShownState;
+import io.quiesce.web.live.ShownChange;
+import io.quiesce.inventory.Site;
+import io.quiesce.inventory.Cluster;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a cluster's page. Pure.
+ *
+ * @param changes all that is still in effect, including the changes of an active run
+ * @param tones the status of each recent run, by its id
+ */
+public record ClusterDetail(
+        PageTime time,
+        Cluster inventory,
+        @Nullable Site site,
+        ClusterRow row,
+        List<ShownChange> changes,
+        List<Overview.ScheduledRun> scheduled,
+        List<RunFacts> recent,
+        Map<String, Tone> tones) {
+
+    /** Returns the results of the last check; empty if a run has ended since. */
+    public Optional<ShownState> checks() {
+        return row.cluster().state().valid().map(ShownState::of);
+    }
+
+    /** Advice such as "Switch them on" must not read as an order to do by hand what the offered runbook does safely. */
+    public String adviceFor(ShownState.Problem problem) {
+        Remedy named = problem.remedy();
+        return remedy().filter(button -> named != null
+                        && button.runbook().equals(named.runbook())
+                        && button.node().equals(Objects.requireNonNullElse(named.node(), "")))
+                .map(button -> "Use “%s”. %s".formatted(button.label(), problem.advice()))
+                .orElse(problem.advice());
+    }
+
+    public List<String> changesOn(String node) {
+        return changes.stream().filter(change -> change.node().equals(node)).map(ShownChange::phrase).toList();
+    }
+
+    /** Returns the runbook that repairs the state, or else one that undoes a change; empty while the cluster is locked. */
+    public Optional<StartButton> remedy() {
+        return Optional.ofNullable(row.button().start())
+                .or(() -> changes.stream().flatMap(change -> Stream.ofNullable(change.repair())).findFirst())
+                .filter(any -> row.cluster().use() == null);
+    }
+}

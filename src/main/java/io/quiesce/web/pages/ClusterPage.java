@@ -1,0 +1,45 @@
+package io.quiesce.web.pages;
+
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.ui.Model;
+import org.springframework.stereotype.Controller;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.web.overview.Overview;
+
+/** The page of one cluster. It shows stored results, and contacts no host. */
+@Controller
+final class ClusterPage {
+
+    private final Inventory inventory;
+    private final Overview overview;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
+
+    ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds) {
+        this.inventory = inventory;
+        this.overview = overview;
+        this.privileges = privileges;
+        this.holds = holds;
+    }
+
+    /** A run may name a site as its cluster. A site has no state of its own, so its link leads to the front page. */
+    @GetMapping("/clusters/{name}")
+    String show(@PathVariable String name, Model model, Visitor visitor) {
+        if (inventory.site(name).isPresent()) {
+            return "redirect:/#site-{name}";
+        }
+        Cluster cluster = inventory.cluster(name).orElseThrow(() -> RequestRefused.unknown("cluster", name));
+        model.addAttribute("detail", overview.cluster(cluster));
+        model.addAttribute("privileges", privileges);
+        model.addAttribute("hold", holds.all().get(name));
+        model.addAttribute("mayAudit", visitor.has(Privilege.SEE_AUDIT));
+        return "cluster";
+    }
+}
