@@ -94,8 +94,9 @@ export function tickCommands(root) {
 export class CommandRows {
   runEndedAt = null;
 
-  constructor(source) {
-    this.source = source;
+  // label: gives the words before a command's line
+  constructor(source, label = inWords) {
+    Object.assign(this, { source, label });
   }
 
   // repeats: builds what follows the output of a command that was sent several times
@@ -121,7 +122,7 @@ export class CommandRows {
       cell('q-node', command.node),
       cell('q-kind', kindOf(command)),
       element('span', { class: 'q-what' },
-        cell('q-step', inWords(command) + (times > 1 ? `, ${times} times` : '')), ' ',
+        cell('q-step', [this.label(command), times > 1 && `${times} times`].filter(Boolean).join(', ')), ' ',
         cell('q-line', inOneRow(command.line))),
       cell('q-result', this.runEndedAt && !command.outcome ? 'result unknown' : result(command)),
       cell('q-took', this.elapsedText(command)));

@@ -1,6 +1,6 @@
 // Lists the commands of one step in the order in which they were sent. Repeated polls are one row.
 
-import { CommandRows } from './commands.js';
+import { CommandRows, inWords, result } from './commands.js';
 import { element, setOptions, show, showText, syncChildren } from './elements.js';
 import { tone } from './source.js';
 import { hashOf } from './views.js';
@@ -8,12 +8,23 @@ import { hashOf } from './views.js';
 /** @typedef {{first: number, times: number, command: object}} Row */
 
 const FILTERS = { all: {}, changes: { changed: 'yes' }, errors: { how: 'errors' } };
+const FAILURE_LINES = 3;
+
+// A probe that is named after its task, such as "Patch hosts", would read like a change.
+const labelOf = command => (command.kind === 'read' ? command.sentence : inWords(command));
+
+// The failed command may stand far down in the list, so the end of its output is repeated above it.
+function failureOf(command) {
+  const output = (command.err?.text.trim() || command.out?.text.trim() || command.detail).split('\n').slice(-FAILURE_LINES);
+  return [`Last error, on ${command.node}: ${inWords(command)} (${result(command)})`, ...output].join('\n');
+}
 
 export class StepCommands {
   page = 0;
   node = element('select', { onchange: () => this.turnTo(0) });
   kind = element('select', { onchange: () => this.turnTo(0) }, ...Object.keys(FILTERS).map(text => element('option', { text })));
   list = element('div', { class: 'q-commands', onclick: () => { this.isFollowing = false; } });
+  failure = element('p', { class: 'q-warn q-reason', hidden: true });
   message = element('p', { class: 'q-quiet' });
   earlier = element('button', { type: 'button', text: 'Earlier commands', hidden: true, onclick: () => this.turnTo(this.page + 1) });
   later = element('button', { type: 'button', text: 'Later commands', hidden: true, onclick: () => this.turnTo(this.page - 1) });
@@ -23,8 +34,8 @@ export class StepCommands {
   /** @param {HTMLElement} host */
   constructor(host, source) {
     this.source = source;
-    this.rows = new CommandRows(source);
-    host.append(
+    this.rows = new CommandRows(source, labelOf);
+    host.append(this.failure,
       element('div', { class: 'q-head' }, element('h3', { text: 'Commands' }),
         element('span', { class: 'q-small' }, element('label', {}, 'Node ', this.node), ' ', element('label', {}, 'Show ', this.kind))),
       this.earlier, this.message, this.list, this.later);
@@ -62,6 +73,7 @@ export class StepCommands {
   /** @param {Row[]} rows */
   showRows(rows) {
     const unfolded = rowToUnfold(rows, this.step.status);
+    showText(this.failure, this.step.status !== 'on' && unfolded?.command.change ? failureOf(unfolded.command) : null);
     syncChildren(this.list, rows, row => row.first, () => element('details'), (details, row) => {
       const { node, step } = row.command;
       this.rows.fill(details, row.command, row.times, () => [element('p', { class: 'q-repeats' }, 'This is the latest result. ',
@@ -83,6 +95,7 @@ function rowToUnfold(rows, status) {
   if (status === 'on') {
     return newestFirst.find(({ command }) => command.out || command.err);
   }
-  const errors = newestFirst.filter(({ command }) => ['answered', 'unknown'].includes(tone(command)) && !command.cancelled);
+  const isLastTry = row => row === newestFirst.find(({ command }) => command.node === row.command.node && command.line === row.command.line);
+  const errors = newestFirst.filter(isLastTry).filter(({ command }) => ['answered', 'unknown'].includes(tone(command)) && !command.cancelled);
   return status === 'done' ? null : errors.find(({ command }) => command.change) ?? errors[0];
 }

@@ -113,7 +113,7 @@ final class Person {
             trial.wire.catchUp();
             trial.judgeLastWords();
             if (!broken().isEmpty()) {
-                giveUp("a step broke", String.join("; ", broken()));
+                giveUp("a step is stuck", String.join("; ", broken()));
             } else if (!tasks().isEmpty()) {
                 meet(tasks().get(0));
             } else if (!runs().isEmpty()) {

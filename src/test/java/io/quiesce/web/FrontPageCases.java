@@ -27,7 +27,7 @@ interface FrontPageCases extends TidyUpRuns {
         HttpResponse<String> front = get("edda", "/");
 
         assertThat(front.statusCode()).isEqualTo(200);
-        assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</a>");
+        assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</button>");
         assertThat(front.body())
                 .doesNotContain(run, "the true reason", "no broom", "Ask somebody", "olga", "ovs-lab")
                 .doesNotContain("href=\"/runs/", "/camunda/app/tasklist/");
@@ -121,7 +121,7 @@ interface FrontPageCases extends TidyUpRuns {
         try {
             String front = get("aude", "/").body();
             assertThat(front)
-                    .contains(">“Tidy up” waits for an answer</span>", ">olga, for ")
+                    .contains(">“Tidy up” is waiting for an answer</span>", ">olga, for ")
                     .contains("href=\"/runs/" + ended + "\">ovs-lab/ovs-m1: Everything is tidy</a>")
                     .doesNotContain("Effect unknown");
 

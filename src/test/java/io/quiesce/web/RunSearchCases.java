@@ -344,11 +344,11 @@ interface RunSearchCases extends TidyUpRuns {
 
         String list = get("aude", "/runs?cluster=faring").body();
 
-        assertThat(row(list, waits)).contains("q-tone-waits", ">Waits for a person<");
+        assertThat(row(list, waits)).contains("q-tone-waits", ">Waiting for an answer<");
         assertThat(row(list, tidy)).contains("q-tone-good", ">Done<", ">Everything is tidy<");
         assertThat(row(list, left)).contains("q-tone-over", ">Ended<", ">Everything was left<");
-        assertThat(row(list, deleted)).contains("q-tone-bad", ">Not done<", ">Deleted: wrong cluster<");
-        assertThat(row(list, stuck)).contains("q-tone-bad", ">Not done<", ">A step is stuck<");
+        assertThat(row(list, deleted)).contains("q-tone-bad", ">Aborted<", ">Deleted: wrong cluster<");
+        assertThat(row(list, stuck)).contains("q-tone-bad", ">Stuck<", ">A step is stuck<");
     }
 
     @Test

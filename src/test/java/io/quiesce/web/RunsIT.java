@@ -32,6 +32,7 @@ class RunsIT extends WithPages
         implements RunSearchCases,
                 LiveRunCases,
                 RunCommandCases,
+                StepCases,
                 RunDownloadCases,
                 RunPageCases,
                 FrontPageCases,

@@ -1,5 +1,6 @@
 package io.quiesce.web;
 
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,6 +132,17 @@ public interface TidyUpRuns extends PageRequests {
                         NODE,
                         Command.read("python", "python2.7 -", Duration.ofSeconds(5))
                                 .withInput(input));
+    }
+
+    /** Records a finished piece of work in the process instance of an open task. */
+    default Origin workAt(String run, String task, String step) {
+        String id = UUID.randomUUID().toString();
+        execute(
+                """
+                insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round, created_at)
+                values (?, ?, ?, 'tidy-up', ?, 'sweep', 'olga', '{}', 'CLOSED', now(), 0, now())""",
+                id, run, task(run, task).getProcessInstanceId(), step);
+        return new Origin(run, id, step, "olga");
     }
 
     default CommandRunner recordingRunner(String run, ScriptedCommandRunner nodes) {

@@ -119,9 +119,12 @@ public record RunSummary(
         if (cluster.heldBy() != null) {
             return "Another run has locked %s. It may be waiting for an answer.".formatted(run.cluster());
         }
+        // a warning says when it applies, and after a good end that need not be before the next run
+        if (tone == Tone.good && cluster.button() != null) {
+            return "When your work is done:";
+        }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
-            // a warning says itself when it matters, which need not be before the next run
-            return "Note the warning.";
+            return "Follow the warning first.";
         }
         if (tone == Tone.remarks) {
             return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)
@@ -130,7 +133,7 @@ public record RunSummary(
                     : todo;
         }
         if (cluster.button() != null) {
-            return tone == Tone.good ? "When your work is done:" : leadToRepair(cluster, state);
+            return leadToRepair(cluster, state);
         }
         if (!cluster.openChanges().isEmpty()) {
             return STILL_IN_EFFECT;
@@ -156,7 +159,7 @@ public record RunSummary(
     /** The words before the button of a run that is not done. */
     private static String leadToRepair(ClusterView cluster, @Nullable ShownState state) {
         if (!cluster.openChanges().isEmpty()) {
-            return "To undo the changes that are still in effect:";
+            return "To clear what is still in effect:";
         }
         if (state == null) {
             return "Quiesce has recorded no change that needs undoing.";

@@ -105,7 +105,8 @@ class KeycloakIT {
         String token = newToken();
 
         // the logout ends Keycloak's session too, so that it asks for the password again
-        see(".q-top button").click();
+        see(".q-who").click();
+        see("#account-menu button").click();
         see("#password");
         awaitTwoConfirmations();
         assertThat(statusWith(token)).isEqualTo(200);

@@ -107,9 +107,10 @@ class AskedInBrowserIT {
         pages.focus(ANSWER);
         pages.press(Keys.ENTER);
 
+        pages.openTab("decisions");
         pages.sees(By.id("decisions"), "it hangs");
         pages.sees(By.id("decisions"), "nina\nchose Withdraw");
-        pages.unfoldDetails();
+        pages.openTab("timeline");
         pages.sees(By.id("notes"), "nina withdrew");
         pages.seesNoError();
     }
@@ -126,7 +127,7 @@ class AskedInBrowserIT {
         runtime.createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
         pages.waitUntil(page -> !page.findElement(By.id("questions")).getText().contains("Confirm force"));
-        pages.unfoldDetails();
+        pages.openTab("timeline");
         pages.sees(By.id("notes"), "'Confirm force' closed by itself");
         pages.seesNoError();
     }
@@ -184,7 +185,7 @@ class AskedInBrowserIT {
         pages.logIn(port, "nina", PASSWORD);
         pages.open(port, "/runs");
         By row = By.xpath("//tr[.//a[contains(@href, '" + run + "')]]");
-        pages.sees(row, "Waits for a person");
+        pages.sees(row, "Waiting for an answer");
 
         // imitates a step that refuses to stop a server
         runtime.setVariable(run, "keptOnline", "ovs-e2 is off.");

@@ -49,14 +49,10 @@ public record OurPages(RealBrowser browser) {
         browser.driver().get(record.toUri().toString());
     }
 
-    /** Unfolds the sections at the end of a run's page. */
-    public void unfoldDetails() {
-        // the first update of the page sets what is folded
-        waitUntil(page -> !page.findElement(By.id("command-total"))
-                .getDomProperty("textContent")
-                .isEmpty());
-        browser.driver()
-                .executeScript("document.querySelectorAll('#course, .q-fold').forEach(each => { each.open = true; })");
+    /** Opens a tab of a run's page. */
+    public void openTab(String view) {
+        see(By.cssSelector("#views [href='#view=" + view + "']")).click();
+        see(By.cssSelector("#views [href='#view=" + view + "'][aria-current=true]"));
     }
 
     public void onASmallScreen() {

@@ -111,39 +111,12 @@ class PageScriptsIT {
                 .isEqualTo(List.of("", "osd.0 down"));
     }
 
-    @Test
-    void aFindingPointsToTheButtonOnlyIfThatIsItsRemedy() {
-        assertThat(
-                        run(
-                                """
-                        document.body.innerHTML = ['run', 'word', 'state', 'todo', 'span', 'answer', 'why', 'cautions', 'next', 'others',
-                          'effects-section', 'effect-count', 'effects', 'nodes-section', 'node-count', 'nodes']
-                          .map(id => `<div id="${id}"></div>`).join('');
-                        document.getElementById('cautions').textContent = 'Loading';
-                        const { showAnswer } = await import('/assets/runs/answer.js');
-                        const at = '2026-12-19T02:00:00Z';
-                        const problems = [{ runbook: 'start', node: 'm1' }, { runbook: 'start', node: 'm2' }, null].map(remedy =>
-                          ({ status: 'WARNING', sentence: 'It is off.', nodes: [], since: at, advice: 'Switch it on.', remedy }));
-                        const cluster = { state: { problems, passed: [], nodes: {} }, leads: true, cautions: [], others: [],
-                          openChanges: [{ node: 'm1', kind: 'patch', phrase: 'a patch is still running', since: at }],
-                          button: { label: 'Start m1', runbook: 'start', node: 'm1' } };
-                        showAnswer({ answer: { word: '', headline: '', todo: '' }, cluster, nodes: [], run: { started: at }, tasks: [] }, {});
-                        return [...document.querySelectorAll('#cautions, [data-label=Remedy]')].map(each => each.textContent);
-                        """))
-                .isEqualTo(List.of(
-                        "",
-                        "Use “Start m1” above. Switch it on.",
-                        "Switch it on.",
-                        "Switch it on.",
-                        "Wait for its end. The next check of the cluster sees it."));
-    }
-
     /** A run of two processes, the second of which a step of the first has called. */
     private static final String RUN =
             """
             const at = '2026-12-19T02:00:00Z';
             const live = {
-              run: { id: 'root', ended: at }, tasks: [], decisions: [], drain: null, leftOut: [], answer: { tone: 'remarks' },
+              run: { id: 'root', ended: at }, tasks: [], decisions: [], drain: null, results: [], leftOut: [], answer: { tone: 'remarks' },
               instances: [
                 { id: 'root', parent: null, runbook: { id: 'down', name: 'Shut down' }, ended: at,
                   active: [], finished: ['Call_Flush', 'End_Off'], cancelled: [], flows: [], incidents: [], nodes: [] },
@@ -181,7 +154,7 @@ class PageScriptsIT {
                         const ofRoot = marked();
                         document.querySelectorAll('[role=tab]')[1].click();
                         await until(() => marked().includes('End_Flushed'));
-                        return [step.className, step.lastElementChild.textContent, badge.textContent, ofRoot, marked()];
+                        return [step.className, step.querySelector('.q-beside').textContent, badge.textContent, ofRoot, marked()];
                         """))
                 .isEqualTo(List.of(
                         "q-step-remarks",
@@ -431,6 +404,6 @@ class PageScriptsIT {
                 return title.textContent;
                 """;
 
-        assertThat(run(RUN + script)).isEqualTo("What the join waits for");
+        assertThat(run(RUN + script)).isEqualTo("Waiting for the join");
     }
 }

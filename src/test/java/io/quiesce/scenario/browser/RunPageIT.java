@@ -1,5 +1,6 @@
 package io.quiesce.scenario.browser;
 
+import io.quiesce.scenario.LabHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
@@ -66,11 +67,14 @@ class RunPageIT extends ScenarioIT {
         pages.logIn(port, "auditor", "lab");
 
         pages.open(port, "/runs/" + run.id());
+        pages.openTab("reports");
         pages.sees(By.id("reports"), "Report and logs (zip)");
         pages.sees(By.id("answer"), "Bug report 1");
         pages.sees(By.id("answer"), "Support bundle");
-        pages.sees(By.className("q-foot"), "Support bundle");
+        pages.see(By.id("export")).click();
+        pages.sees(By.id("export"), "Support bundle");
         pages.openRecord(port, run, directory);
+        pages.openTab("reports");
 
         pages.sees(
                 By.id("reports"),
@@ -83,6 +87,41 @@ class RunPageIT extends ScenarioIT {
         assertThat(browser.driver().findElements(By.cssSelector("#reports a"))).isEmpty();
         pages.seesNoError();
         Axe.findsNothingSerious(browser.driver());
+    }
+
+    @Test
+    void theRunningStepIsFollowedLive() {
+        hosts.fault("ovs-m2", "frozen-flush", Map.of());
+        Run run = start(SHUTDOWN);
+        run.awaitTask("Task_ApprovePlan");
+        pages.logIn(port, "auditor", "lab");
+        pages.open(port, "/runs/" + run.id());
+        pages.sees(By.cssSelector("#step h2"), "Approve");
+
+        run.approve();
+
+        pages.sees(By.cssSelector("#step h2"), "Flush volumes");
+        pages.sees(By.cssSelector("#step .q-commands"), " times");
+        pages.seesNoError();
+    }
+
+    @Test
+    void anAuditorReachesTheOutputOfAFailedCommandInThreeClicks() {
+        hosts = new LabHosts(port, "hosts-lab");
+        hosts.reset();
+        Run run = start("hosts-reboot-host", Map.of("cluster", "hosts-lab", "node", "db-2", "patch", true, "reason", "kernel"));
+        run.awaitTask("Task_ApprovePlan");
+        hosts.fault("db-2", "patch-fails", Map.of());
+        run.approve();
+        run.decide("operator", "Task_ResolveFailure", "abandon");
+        run.end();
+        pages.logIn(port, "auditor", "lab");
+
+        pages.see(By.cssSelector(".q-lately a[href$='" + run.id() + "']")).click();
+
+        pages.reads(By.id("word"), "Abandoned");
+        pages.sees(By.cssSelector("#step .q-command[open] .q-err"), "dpkg");
+        pages.seesNoError();
     }
 
     @Test
@@ -113,7 +152,7 @@ class RunPageIT extends ScenarioIT {
         pages.see(By.id("password")).sendKeys("lab", Keys.ENTER);
         pages.sees(By.tagName("body"), "Auditors: read all runs");
 
-        for (String label : List.of("Cockpit", "Tasklist", "Lab, no real hosts", "Now")) {
+        for (String label : List.of("Cockpit", "Tasklist", "Lab, no real hosts", "Clusters")) {
             pages.see(By.xpath("//header[@class='q-top']//a[.='" + label + "']"))
                     .click();
             pages.reads(current, label);

@@ -58,6 +58,7 @@ final class Tasklist {
     }
 
     void logOut() {
+        click(By.className("q-who"));
         click(text("button", "Log out"));
         see(By.id("password"));
     }

@@ -50,7 +50,7 @@ class TasklistIT extends ScenarioIT {
             pages.logIn(wire.port(), "auditor", "lab");
             pages.open(wire.port(), "/runs/" + run.id());
             pages.sees(By.id("questions"), "Approve");
-            pages.unfoldDetails();
+            pages.openTab("commands");
             seesAllCommands(run);
             // a reload of the page would lose this mark
             auditor.driver().executeScript("window.sameAsBefore = true");

@@ -136,11 +136,11 @@ class AbortedCephShutdownIT extends CephScenarioIT {
                 .filter(service -> !service.endsWith(" running"))
                 .toList();
         if (stopped.stream().filter(service -> service.startsWith("ceph-osd@")).count() == 5) {
-            return "serves no data";
+            return "is down";
         }
         boolean isAsBefore = stopped.isEmpty()
                 && happened("flag set").equals(happened("flag unset"))
                 && happened("file system down").equals(happened("file system up"));
-        return isAsBefore ? "serves data" : "is degraded";
+        return isAsBefore ? "is healthy" : "is degraded";
     }
 }

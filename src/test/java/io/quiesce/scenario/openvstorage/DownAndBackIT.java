@@ -124,46 +124,44 @@ class DownAndBackIT extends SharedRunIT {
                 .findElement(By.cssSelector("a[href$='/runs/" + shutdown.id() + "']"))
                 .click();
         pages.sees(By.id("state"), "Environment is off");
-        pages.sees(By.id("decisions"), "chose Approve");
-        assertThat(pages.see(By.id("run")).getSize().height)
-                .as("about two screens")
-                .isLessThan(1500);
-        pages.see(By.id("show-changes")).click();
+        pages.open(port, "/runs/" + shutdown.id() + "#changes");
         pages.sees(By.id("commands"), "Shut the node down");
         pages.waitUntil(
                 page -> page.findElements(By.cssSelector("#commands .q-read")).isEmpty());
-        pages.unfoldDetails();
         pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
         pages.reads(By.id("command-count"), "4");
         List<String> nodes = browser.driver().findElements(By.cssSelector("#commands .q-node")).stream()
                 .map(WebElement::getText)
                 .toList();
         assertThat(nodes).containsExactlyInAnyOrder("os-e1", "os-m1", "os-m2", "os-m3");
-        pages.see(By.cssSelector(".q-grid tbody tr:nth-child(3) .q-cell")).click();
-        assertThat(pages.see(By.cssSelector("#command-search [name=node]")).getDomProperty("value"))
-                .isEqualTo(pages.text(By.cssSelector(".q-grid tbody tr:nth-child(3) th")));
+        pages.openTab("decisions");
+        pages.sees(By.id("decisions"), "chose Approve");
         // the details are filled before they are unfolded, so that they get printed
         pages.waitUntil(page -> !page.findElements(By.cssSelector("#decisions .q-more[data-filled]"))
                 .isEmpty());
         pages.see(By.cssSelector("#decisions .q-more > summary")).click();
         pages.sees(By.cssSelector("#decisions .q-shown"), "power work in the server room");
+        pages.openTab("commands");
         seesTheInputOfALookAtTheFlush(pages.see(By.id("command-search")));
         pages.seesNoError();
         Axe.findsNothingSerious(browser.driver());
 
         pages.openRecord(port, shutdown, directory);
         pages.sees(By.id("state"), "Environment is off");
-        pages.unfoldDetails();
+        pages.openTab("commands");
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
-        pages.see(By.xpath("//*[@id='drain-section']//button[.='Flush']")).click();
-        pages.sees(By.id("drain-section"), "All is done: 5 volumes (");
+        pages.openTab("diagram");
         pages.waitUntil(page -> page.findElements(By.cssSelector(".q-canvas .djs-connection.q-taken"))
                         .size()
                 > 5);
         pages.see(By.cssSelector(".q-zoom button[aria-label='Show the whole diagram']"))
                 .click();
-        pages.see(By.cssSelector("[data-element-id=Call_FlushVolumes]")).click();
-        pages.reads(By.cssSelector(".q-tabs [aria-selected=true]"), "Flush volumes");
+        pages.see(By.cssSelector("[data-element-id=Call_StopVirtualMachines]")).click();
+        pages.sees(By.id("step"), "2 virtual machines stopped (");
+        pages.see(By.partialLinkText("Flush volumes")).click();
+        pages.sees(By.id("step"), "5 of 5 volumes flushed");
+        pages.sees(By.id("step"), "python2.7 - poll");
+        pages.openTab("commands");
         pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
         pages.reads(By.id("command-count"), "4");
         seesTheInputOfALookAtTheFlush(pages.see(By.id("command-search")));
@@ -173,13 +171,27 @@ class DownAndBackIT extends SharedRunIT {
         pages.seesNoError();
     }
 
+    @Test
+    void anAuditorReachesTheFlushOfAVolumeInThreeClicks() {
+        pages.logIn(port, "auditor", "lab");
+
+        pages.see(By.cssSelector("#cluster-ovs-lab-systemd .q-name a")).click();
+        pages.see(By.cssSelector(".q-cluster a[href$='/runs/" + shutdown.id() + "']")).click();
+        pages.see(By.partialLinkText("Flush volumes")).click();
+
+        assertThat(pages.see(By.xpath("//*[@id='step']//tr[td='wiki01']")).getText())
+                .containsPattern("wiki01.*\\.raw wiki01 os-e1 quiesce-\\S+ [-\\d]+ [:\\d]+");
+        pages.sees(By.id("state"), "5 of 5 volumes flushed");
+        pages.seesNoError();
+    }
+
     /** The page keeps its rows when it repeats a search, but only if it holds more than 100. */
     @Test
     void aSearchThatIsTypedAgainShowsOnlyItsMatches() {
         assertThat(commands(restart)).isGreaterThan(100);
         pages.logIn(port, "auditor", "lab");
         pages.open(port, "/runs/" + restart.id());
-        pages.unfoldDetails();
+        pages.openTab("commands");
         WebElement text = pages.see(By.cssSelector("#command-search [name=text]"));
         text.sendKeys("no such command");
         pages.reads(By.id("command-count"), "0");
@@ -215,19 +227,21 @@ class DownAndBackIT extends SharedRunIT {
         pages.logIn(port, "auditor", "lab");
         pages.onASmallScreen();
 
-        for (String page : List.of("/", "/runs", "/runs/" + shutdown.id())) {
+        for (String page : List.of("/", "/runs", "/clusters/" + cluster(), "/runs/" + shutdown.id())) {
             pages.open(port, page);
             pages.sees(By.tagName("main"), cluster());
             pages.fitOnASmallScreen();
             Axe.findsNothingSerious(browser.driver());
         }
+        pages.focus(By.linkText("Diagram"));
+        pages.press(Keys.ENTER);
         pages.waitUntil(page ->
                 page.findElements(By.cssSelector(".q-canvas .djs-shape")).size() > 5);
         pages.focus(By.cssSelector(".q-tabs [aria-selected=true]"));
         pages.press(Keys.ARROW_RIGHT);
         assertThat(pages.focused().getDomAttribute("aria-selected")).isEqualTo("true");
         assertThat(pages.focused().getText()).isEqualTo("Stop virtual machines");
-        pages.focus(By.cssSelector("#commands-section > summary"));
+        pages.focus(By.partialLinkText("All commands"));
         pages.press(Keys.ENTER);
         pages.focus(By.cssSelector("#commands summary"));
         pages.press(Keys.ENTER);

@@ -40,7 +40,7 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
 
         assertThat(after(shutdown).shutDown()).isTrue();
         assertThat(shutdown.page("live").at("/answer/headline").asText()).isEqualTo("ceph is off, as planned.");
-        assertThat(frontPage()).contains("Off, as planned").doesNotContain("ceph serves no data");
+        assertThat(frontPage()).contains("Off, as planned").doesNotContain("ceph is down");
 
         JsonNode plan = start("ceph-restart").asks("Task_ApprovePlan").shows("planView");
 
@@ -74,7 +74,7 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
         hosts.nodes().forEach(hosts::cutPower);
 
         assertThat(checkNow().shutDown()).isFalse();
-        assertThat(frontPage()).contains("ceph serves no data");
+        assertThat(frontPage()).contains("ceph is down");
     }
 
     @Test
@@ -96,7 +96,7 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
         assertThat(question.path("parts").toString())
                 .contains(
                         "Look at the console",
-                        "ceph serves data",
+                        "ceph is healthy",
                         "on ce-4, Ceph daemons are stopped",
                         "on ce-4, noout is set");
     }

@@ -220,7 +220,7 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
         pages.focus(By.cssSelector("[aria-label='Skip db-2']"));
         pages.press(Keys.ENTER);
         pages.see(By.id("skip-reason")).sendKeys("<b>later</b>", Keys.TAB, Keys.TAB, Keys.ENTER);
-        pages.sees(By.id("decisions"), "db-2: <b>later</b>");
+        pages.sees(By.id("turns"), "Skipped by operator");
         assertThat(pages.focused().getDomAttribute("aria-label")).isEqualTo("Requeue db-2");
         Axe.findsNothingSerious(browser.driver());
         pages.press(Keys.ENTER);
@@ -232,6 +232,9 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
         Axe.findsNothingSerious(browser.driver());
         pages.press(Keys.ENTER);
         pages.reads(By.id("pause"), "Pause after db-1");
+        pages.openTab("decisions");
+        pages.sees(By.id("decisions"), "db-2: <b>later</b>");
+        pages.openTab("progress");
         pages.see(By.linkText("Steps and output")).click();
         pages.see(By.linkText("a series"));
 

@@ -40,7 +40,7 @@ class SituationsTest {
         OpenChange db = OpenChange.of("n1", "guest", "db", "the virtual machine db is stopped");
         OpenChange web = OpenChange.of("n1", "guest", "web", "the virtual machine web is stopped");
 
-        assertThat(StateWords.duringRun(state, List.of(db, web))).isEqualTo("ovs serves data, but is degraded.");
+        assertThat(StateWords.duringRun(state, List.of(db, web))).isEqualTo("ovs is degraded, but still in service.");
         assertThat(StateWords.duringRun(state, List.of(db))).contains(guests.sentence());
     }
 }

@@ -15,9 +15,10 @@ class BarTest {
 
         assertThat(bar.pages())
                 .containsExactly(
-                        new Link("Now", "/", false, 0),
+                        new Link("Clusters", "/", false, 0),
                         new Link("Runs", "/runs", true, 0),
-                        new Link("Questions", "/questions", false, 2));
+                        new Link("Questions", "/questions", false, 2),
+                        new Link("Runbooks", "/runbooks", false, 0));
         assertThat(bar.applications()).extracting(Link::label).containsExactly("Tasklist");
     }
 
@@ -32,7 +33,7 @@ class BarTest {
     void hasOnlyTheLinksThatAPersonMayFollow() {
         Bar bar = Bar.of(new Visitor("edda", Set.of("editor")), "cockpit"::equals, 0, "/camunda/app/cockpit/default/");
 
-        assertThat(bar.pages()).extracting(Link::label).containsExactly("Now");
+        assertThat(bar.pages()).extracting(Link::label).containsExactly("Clusters", "Runbooks");
         assertThat(bar.applications()).containsExactly(new Link("Cockpit", "/camunda/app/cockpit/default/", true, 0));
     }
 }

@@ -74,7 +74,7 @@ class StuckRunIT extends WithPages {
         assertThat(notes(run))
                 .containsExactly(
                         "anna was refused: Only operators and administrators may try again what is stuck.",
-                        "oskar had what was stuck tried again.");
+                        "oskar retried the stuck step.");
         HttpResponse<String> again = ask("oskar", run, "retry");
         assertThat(again.statusCode()).isEqualTo(409);
         assertThat(again.body()).contains("Nothing of this run is stuck; there is nothing to try again.");
@@ -118,7 +118,7 @@ class StuckRunIT extends WithPages {
         runtime().deleteProcessInstance(run, "not wanted", true);
 
         await().atMost(PATIENCE).until(() -> live("anna", run).at("/kept").asText(), "stuck"::equals);
-        assertThat(get("anna", "/").body()).contains("Cleaning up is stuck");
+        assertThat(get("anna", "/").body()).contains("Clean-up is stuck");
         await().atMost(PATIENCE).until(() -> told.stream().anyMatch(event -> event.contains("\"kept\":\"stuck\"")));
         assertThat(line).isNotDone();
 

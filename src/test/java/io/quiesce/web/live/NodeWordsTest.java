@@ -23,7 +23,7 @@ class NodeWordsTest {
                         seen("b", NodePresence.UP),
                         seen("c", NodePresence.UNKNOWN),
                         seen("d", NodePresence.DOWN))))
-                .isEqualTo("d is off. c does not answer. a, b were on when last asked.");
+                .isEqualTo("d is off. c does not answer. a, b were on at the last check.");
     }
 
     @Test

@@ -111,8 +111,7 @@ class RunSummaryTest {
         assertThat(RunSummary.of(RUNNING, List.of(), false, null, survey, ENDS, THEN)
                         .waitingForTurn()
                         .sentence())
-                .isEqualTo("ovs: Survey. A step waits for its turn, because Quiesce already does as many as its"
-                        + " settings allow.");
+                .isEqualTo("ovs: Survey. A step is queued, because all workers are busy.");
         RunSummary broken = RunSummary.of(RUNNING, List.of(), true, null, survey, ENDS, THEN);
         assertThat(broken.waitingForTurn()).isEqualTo(broken);
     }
@@ -142,7 +141,7 @@ class RunSummaryTest {
 
         assertThat(RunSummary.of(RUNNING, tasks, false, null, List.of(), ENDS, THEN)
                         .sentence())
-                .isEqualTo("ovs: Approve plan waits for an answer.");
+                .isEqualTo("ovs: Approve plan is waiting for an answer.");
         assertThat(RunSummary.of(RUNNING, tasks, true, null, List.of(), ENDS, THEN)
                         .tone())
                 .isEqualTo(Tone.bad);
@@ -176,7 +175,7 @@ class RunSummaryTest {
     void theStateIsTheHeadlineAndTheSentenceStillTellsTheEnd() {
         RunSummary answer = after(left(CheckStatus.CRITICAL), true);
 
-        assertThat(answer.headline()).isEqualTo("ovs serves no data: 5 of 5 OSDs are down.");
+        assertThat(answer.headline()).isEqualTo("ovs is down: 5 of 5 OSDs are down.");
         assertThat(answer.sentence()).isEqualTo("ovs: It is off.");
         assertThat(answer.tone()).isEqualTo(Tone.good);
     }
@@ -191,8 +190,17 @@ class RunSummaryTest {
     void neverAdvisesNothingBesideAnOpenWarning() {
         Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
 
-        assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("Nothing.");
+        assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("No action needed.");
         assertThat(after(left(CheckStatus.OK, ports), true).todo()).isEqualTo("Follow the warning first.");
+    }
+
+    @Test
+    void aWarningAboutARebootIsNoConditionForTheRejoin() {
+        Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
+        StartButton back = new StartButton("Bring n3 back", "", "x-up", "n3", "/runs/4711/next");
+        ClusterView cluster = new ClusterView(null, false, null, false, null, back, List.of(), List.of(ports), List.of());
+
+        assertThat(after(cluster, true).todo()).isEqualTo("When your work is done:");
     }
 
     @Test
@@ -207,7 +215,7 @@ class RunSummaryTest {
                         Optional.empty(),
                         true);
 
-        assertThat(answer.todo()).contains("is over").doesNotContain("db01.raw");
+        assertThat(answer.todo()).contains("no longer applies").doesNotContain("db01.raw");
     }
 
     @Test

@@ -34,13 +34,13 @@ class ClusterRowTest {
     void theStateSaysHowItRelatesToTheRuns() {
         assertState(Sign.over, "Not checked yet", "");
         cluster.checked(OK);
-        assertState(Sign.ok, "Serves data", "");
+        assertState(Sign.ok, "Healthy", "");
         cluster.running("ceph-shutdown");
-        assertState(Sign.over, "Before this run: serves data", "");
+        assertState(Sign.over, "Before this run: healthy", "");
         cluster.checked(WARNING);
         assertState(Sign.expected, "Degraded during the run", "2 OSDs are down.");
         cluster.checked(CRITICAL);
-        assertState(Sign.bad, "Serves no data", "2 OSDs are down.");
+        assertState(Sign.bad, "Down", "2 OSDs are down.");
         cluster.ran("ceph-restart", "", "Done");
         assertState(Sign.over, "Not checked since the last run", "");
     }

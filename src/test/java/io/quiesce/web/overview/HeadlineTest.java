@@ -36,14 +36,20 @@ class HeadlineTest {
         assertThat(headline)
                 .isEqualTo(new Headline(
                         Sign.bad,
-                        "d serves no data. c is degraded. The state of b is unknown.",
-                        "a: “Shutdown” is at work. 2 questions wait, the first for 23 min."));
+                        "d is down. c is degraded. The state of b is unknown.",
+                        "a: “Shutdown” is running. 2 open questions, the oldest asked 23 min ago."));
+    }
+
+    @Test
+    void isNotGreenWhileANodeMayStillGoDown() {
+        assertThat(headline(0, 0, cluster("a").checked(OK)).withNodesAtRisk(List.of("m3")))
+                .isEqualTo(new Headline(Sign.warning, "m3 may still go down.", "a is healthy. No open questions."));
     }
 
     @Test
     void isNotGreenDuringAShutdown() {
         assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
-                .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is at work.", "No question is open."));
+                .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is running.", "No open questions."));
     }
 
     @Test
@@ -61,7 +67,7 @@ class HeadlineTest {
         assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(Sign.over);
         assertThat(headline(0, 0, cluster("a"), cluster("b").checked(OK)))
                 .isEqualTo(new Headline(
-                        Sign.over, "1 of 2 clusters serves data. The rest is not checked.", "No question is open."));
+                        Sign.over, "1 of 2 clusters is healthy. The rest have no current check.", "No open questions."));
     }
 
     @Test
@@ -76,7 +82,7 @@ class HeadlineTest {
     @Test
     void aQuestionIsTheHeadlineIfAllIsWell() {
         assertThat(headline(1, 0, cluster("a").checked(OK).heldBy("Shutdown", true, null)))
-                .isEqualTo(new Headline(Sign.waits, "1 question has waited for 23 min.", ""));
+                .isEqualTo(new Headline(Sign.waits, "1 open question, asked 23 min ago.", ""));
     }
 
     @Test
@@ -86,7 +92,7 @@ class HeadlineTest {
         assertThat(headline(0, 0, aborted))
                 .extracting(Headline::sign, Headline::sentence)
                 .containsExactly(Sign.bad, "a/ce-2: Aborted.");
-        assertThat(headline(0, 0, aborted.checked(OK)).sentence()).isEqualTo("a serves data.");
+        assertThat(headline(0, 0, aborted.checked(OK)).sentence()).isEqualTo("a is healthy.");
     }
 
     @Test
