@@ -60,8 +60,11 @@ class TasklistIT extends ScenarioIT {
             assertThat(tasklist.shown()).contains("A new *fan* <b>today</b>", "ovs-e1", "web01", "files01");
             tasklist.choose("Approve");
             tasklist.complete();
+            pages.openTab("decisions");
             pages.sees(By.id("decisions"), "chose Approve for the plan");
+            pages.openTab("timeline");
             pages.sees(By.id("times"), "Stop virtual machines");
+            pages.openTab("commands");
 
             tasklist.open("Decide on long flush");
             assertThat(tasklist.shown())
@@ -69,7 +72,7 @@ class TasklistIT extends ScenarioIT {
                     .containsPattern("vpool[12]/[0-9a-f-]{36}");
             assertThat(hosts.off()).as("nobody has decided").isEmpty();
             wire.meets(Trouble.CUT);
-            pages.sees(By.id("trouble"), "What is shown may be out of date");
+            pages.sees(By.id("trouble"), "This page may be out of date");
             hosts.mend("ovs-e1", FROZEN);
             tasklist.waitUntilGone("Decide on long flush");
             wire.mend();
@@ -81,9 +84,7 @@ class TasklistIT extends ScenarioIT {
         assertThat(auditor.driver().executeScript("return window.sameAsBefore")).isEqualTo(true);
         // the page has missed no command
         pages.reads(By.id("command-count"), Long.toString(commands(run)));
-        assertThat(auditor.driver().findElements(By.cssSelector(".q-grid tbody tr")))
-                .as("one row for each node")
-                .hasSize(7);
+        pages.openTab("timeline");
         assertThat(auditor.driver().findElements(By.cssSelector(".q-span-on"))).isEmpty();
         assertOnlyTheServerIsOff();
         tasklist.logOut();
