@@ -8,6 +8,8 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
+import io.quiesce.runbooks.deploy.UploadDuplicates;
+import io.quiesce.runbooks.deploy.VersionHistory;
 import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.refusals.RefusalInterceptor;
@@ -20,9 +22,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.jobexecutor.TimerStartEventJobHandler;
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.camunda.bpm.engine.repository.DeploymentHandlerFactory;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -41,6 +46,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     private final ObjectProvider<RefusedAttempts> attempts;
     private final ObjectProvider<Transcript> transcript;
     private final ObjectProvider<JdbcClient> jdbc;
+    private final ObjectProvider<VersionHistory> history;
 
     RunbookPlugin(
             RunbookParseListener listener,
@@ -50,7 +56,8 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             ObjectProvider<KeptForce> force,
             ObjectProvider<RefusedAttempts> attempts,
             ObjectProvider<Transcript> transcript,
-            ObjectProvider<JdbcClient> jdbc) {
+            ObjectProvider<JdbcClient> jdbc,
+            ObjectProvider<VersionHistory> history) {
         this.listener = listener;
         this.check = check;
         this.startForms = startForms;
@@ -59,13 +66,14 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         this.attempts = attempts;
         this.transcript = transcript;
         this.jdbc = jdbc;
+        this.history = history;
     }
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
         engine.setCustomPostBPMNParseListeners(joined(engine.getCustomPostBPMNParseListeners(), List.of(listener)));
         engine.setCustomPreDeployers(
-                joined(engine.getCustomPreDeployers(), List.of(check, new EngineFiles(), startForms)));
+                joined(engine.getCustomPreDeployers(), List.of(this::checkDeployment, new EngineFiles(), startForms)));
         engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject, steps.variables()));
         engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject, steps.variables()));
 
@@ -77,6 +85,27 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         // unlike pre-command interceptors, these run within the engine's transaction
         engine.setCustomPostCommandInterceptorsTxRequired(
                 joined(engine.getCustomPostCommandInterceptorsTxRequired(), List.of(new TextLimits(jdbc::getObject))));
+    }
+
+    @Override
+    public void postInit(ProcessEngineConfigurationImpl engine) {
+        DeploymentHandlerFactory standard = engine.getDeploymentHandlerFactory();
+        engine.setDeploymentHandlerFactory(running -> isUpload()
+                ? new UploadDuplicates(standard.buildDeploymentHandler(running), history.getObject(), startForms)
+                : standard.buildDeploymentHandler(running));
+    }
+
+    private void checkDeployment(DeploymentEntity deployment) {
+        if (deployment.isNew() && isUpload()) {
+            check.deployUpload(deployment, history.getObject()::findOwnFiles);
+        } else {
+            check.deploy(deployment);
+        }
+    }
+
+    /** Quiesce deploys its folders without a login. */
+    private static boolean isUpload() {
+        return Context.getCommandContext().getAuthenticatedUserId() != null;
     }
 
     /**

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 
@@ -30,16 +29,7 @@ public final class EngineRest {
 
     /** Deploys as the Modeler's button does, with duplicates filtered. */
     public HttpResponse<String> deploy(String name, Map<String, String> files) throws IOException {
-        String body = part("name=\"deployment-name\"", name)
-                + part("name=\"deployment-source\"", "Camunda Modeler")
-                + part("name=\"enable-duplicate-filtering\"", "true")
-                + files.entrySet().stream()
-                        .map(file -> part("name=\"%1$s\"; filename=\"%1$s\"".formatted(file.getKey()), file.getValue()))
-                        .collect(Collectors.joining())
-                + "--frontier--\r\n";
-        return answered(request("/engine-rest/deployment/create", "edith", "editor")
-                .header("Content-Type", "multipart/form-data; boundary=frontier")
-                .POST(BodyPublishers.ofString(body)));
+        return new Modeler(port, person("edith", "editor"), "secret").deploy(name, files);
     }
 
     /** Drops the folders from the names of the files. */
@@ -99,10 +89,6 @@ public final class EngineRest {
             Thread.currentThread().interrupt();
             throw new AssertionError(interrupted);
         }
-    }
-
-    private static String part(String disposition, String content) {
-        return "--frontier\r\nContent-Disposition: form-data; %s\r\n\r\n%s\r\n".formatted(disposition, content);
     }
 
     private String person(String id, String group) {

@@ -29,6 +29,18 @@ public final class EngineViews {
                 P.STARTABLE_ as is_startable, P.TENANT_ID_ as tenant
             from ACT_RE_PROCDEF P)""";
 
+    /** The deployments. The person is null if Quiesce has deployed from a folder. */
+    public static final String DEPLOYMENTS =
+            """
+            (select D.ID_ as id, D.SOURCE_ as source, D.DEPLOY_TIME_ as deployed_at,
+                    (select min(L.USER_ID_) from ACT_HI_OP_LOG L where L.DEPLOYMENT_ID_ = D.ID_
+                     and L.ENTITY_TYPE_ = 'Deployment' and L.OPERATION_TYPE_ = 'Create') as person
+             from ACT_RE_DEPLOYMENT D)""";
+
+    /** The files of deployments. Select them by their deployment: the table also holds the values of variables. */
+    public static final String RESOURCES =
+            "(select DEPLOYMENT_ID_ as deployment, NAME_ as name, BYTES_ as content from ACT_GE_BYTEARRAY)";
+
     /** The open user tasks of runs. */
     public static final String TASKS =
             """

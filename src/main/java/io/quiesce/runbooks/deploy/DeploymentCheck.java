@@ -1,13 +1,14 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
-import io.quiesce.runbooks.folder.FolderFileContent;
-import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.FileSet;
 import io.quiesce.runbooks.folder.Runbook;
+import io.quiesce.runbooks.folder.RunbookFile;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
@@ -18,13 +19,13 @@ import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
@@ -43,8 +44,6 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @Component
 public final class DeploymentCheck implements Deployer {
-
-    private static final Set<Rule> INCOMPLETE = Set.of(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
 
     /** After these breaches nothing reads the files again, so that the refusal comes quickly. */
     private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
@@ -70,10 +69,36 @@ public final class DeploymentCheck implements Deployer {
         dropEmptyTenant(deployment);
         Map<String, FileText> files = withinLimits(deployment);
         addShippedScripts(deployment, files);
-        List<Violation> violations = violations(deployment, files);
+        refuse(violations(deployment, files));
+    }
+
+    /**
+     * Like {@link #deploy}, for a new deployment that a person has sent. It also gets the shipped phases and forms that it
+     * lacks. One from a folder must not: there, a file is missing because the site's version of it is unusable.
+     *
+     * @param ownFiles finds the edited and added files in the current version of a runbook
+     */
+    public void deployUpload(DeploymentEntity deployment, Function<String, List<RunbookFile>> ownFiles) {
+        dropEmptyTenant(deployment);
+        refuse(DiagramText.parsingOnce(() -> {
+            Map<String, FileText> files = withinLimits(deployment);
+            FileSet sent = new FileSet(files);
+            Map<String, String> supplied = sent.completion(shipped.readAll());
+            if (!supplied.isEmpty()) {
+                supplied.forEach((name, text) -> add(deployment, name, text));
+                files = withinLimits(deployment);
+            }
+            addShippedScripts(deployment, files);
+            List<Violation> all = new ArrayList<>(
+                    new DroppedEdits(sent, new FileSet(files), supplied.isEmpty()).violations(ownFiles));
+            all.addAll(violations(deployment, files));
+            return all;
+        }));
+    }
+
+    private static void refuse(List<Violation> violations) {
         if (!violations.isEmpty()) {
-            boolean incomplete = violations.stream().map(Violation::rule).anyMatch(INCOMPLETE::contains);
-            throw new DeploymentRefused(violations, incomplete ? neededBeside(files) : List.of());
+            throw new DeploymentRefused(violations);
         }
     }
 
@@ -139,7 +164,7 @@ public final class DeploymentCheck implements Deployer {
             resources.forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
             files.forEach((name, file) -> size.addContent(name, file.text()));
         } catch (LimitExceeded excess) {
-            throw new DeploymentRefused(List.of(LimitRules.violation(excess)), List.of());
+            throw new DeploymentRefused(List.of(LimitRules.violation(excess)));
         }
         return files;
     }
@@ -155,31 +180,19 @@ public final class DeploymentCheck implements Deployer {
                         diagrams,
                         ScriptStack.scriptsFor(diagrams, shipped.readScripts().texts()))
                 .forEach((name, text) -> {
-                    ResourceEntity resource = resource(name, text);
-                    resource.setDeploymentId(deployment.getId());
-                    resource.setType(ResourceTypes.REPOSITORY.getValue());
-                    resource.setCreateTime(deployment.getDeploymentTime());
-                    deployment.addResource(resource);
+                    add(deployment, name, text);
                     files.put(name, FileText.of(text));
-                    // the engine has queued the submitted files before it calls its deployers
-                    Optional.ofNullable(Context.getCommandContext())
-                            .ifPresent(command -> command.getResourceManager().insertResource(resource));
                 });
     }
 
-    /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */
-    private List<String> neededBeside(Map<String, FileText> files) {
-        Map<String, FolderFileContent> given = new TreeMap<>();
-        files.forEach((name, file) -> {
-            if (FileKind.of(name, file.text()) != FileKind.OTHER) {
-                given.put(name, new FolderFileContent.DecodedText(file.text(), ""));
-            }
-        });
-        return shipped.completing(new FolderFiles(Path.of(""), given)).runbooks().stream()
-                .flatMap(found -> found.runbook().resources().keySet().stream()
-                        .filter(file -> !found.files().containsKey(file) && FileKind.byName(file) != FileKind.OTHER))
-                .distinct()
-                .sorted()
-                .toList();
+    private static void add(DeploymentEntity deployment, String name, String text) {
+        ResourceEntity resource = resource(name, text);
+        resource.setDeploymentId(deployment.getId());
+        resource.setType(ResourceTypes.REPOSITORY.getValue());
+        resource.setCreateTime(deployment.getDeploymentTime());
+        deployment.addResource(resource);
+        // the engine has queued the submitted files before it calls its deployers
+        Optional.ofNullable(Context.getCommandContext())
+                .ifPresent(command -> command.getResourceManager().insertResource(resource));
     }
 }

@@ -6,6 +6,7 @@ import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.folder.RunbookFile;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.FormLists;
@@ -62,6 +63,18 @@ public record RunbookContent(Map<String, FileText> files) {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
+    }
+
+    /** Whether the jar has this file as it is. */
+    static boolean isInJar(RunbookFile file) {
+        return file.kind() == FileKind.OTHER
+                ? file.text().equals(InJar.SCRIPTS.get(file.id()))
+                : InJar.DIAGRAMS_AND_FORMS.contains(digest(file.path(), file.text()));
+    }
+
+    /** Whether a file has this text, apart from what a deployment changes in it. */
+    static boolean hasText(RunbookFile file, String text) {
+        return digest(file.path(), file.text()).equals(digest(file.path(), text));
     }
 
     private static String digest(String name, String text) {

@@ -6,6 +6,7 @@ import io.quiesce.runbooks.deploy.DeploymentOutcome.RetryLater;
 import io.quiesce.runbooks.deploy.DeploymentOutcome.Undeployable;
 import io.quiesce.runbooks.deploy.DeploymentOutcome.UpToDate;
 import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.model.DeploymentFault;
@@ -43,16 +44,19 @@ final class RunbookDeployments {
     private final RepositoryService repository;
     private final StartForms startForms;
     private final DeployedRunbooks deployed;
+    private final VersionHistory history;
     private final TransactionTemplate transaction;
 
     RunbookDeployments(
             RepositoryService repository,
             StartForms startForms,
             DeployedRunbooks deployed,
+            VersionHistory history,
             PlatformTransactionManager transactions) {
         this.repository = repository;
         this.startForms = startForms;
         this.deployed = deployed;
+        this.history = history;
         this.transaction = new TransactionTemplate(transactions);
     }
 
@@ -136,6 +140,10 @@ final class RunbookDeployments {
         if (need == DeploymentNeed.LEAVE) {
             return false;
         }
+        if (door == Door.SHIPPED && wouldUpgradeDropEdit(runbook)) {
+            log.warn("The shipped runbook {} has changed, but the edited version stays in use. Review it at /runbooks/{}.", runbook.id(), runbook.id());
+            return false;
+        }
         if (before.isEmpty()) {
             deployed.keepFirst(door, runbook.id(), now);
         } else {
@@ -147,6 +155,17 @@ final class RunbookDeployments {
         }
         createDeployment(door, runbook, content, need);
         return true;
+    }
+
+    /** An upgrade never replaces an uploaded edit. An edit in the folders beside the application does. */
+    private boolean wouldUpgradeDropEdit(Runbook shipped) {
+        if (history.findCurrent(shipped.id()).filter(DeployedVersion::isUpload).isEmpty()
+                || history.findOwnFiles(shipped.id()).isEmpty()) {
+            return false;
+        }
+        Map<String, FileText> files = new TreeMap<>();
+        shipped.resources().forEach((name, text) -> files.put(name, FileText.of(text)));
+        return new RunbookContent(files).edited().isEmpty();
     }
 
     private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed need) {

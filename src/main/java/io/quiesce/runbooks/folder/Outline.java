@@ -42,7 +42,7 @@ record Outline(
                 .map(Outline::of));
     }
 
-    private static Outline of(Process process) {
+    static Outline of(Process process) {
         ModelInstance model = process.getModelInstance();
         List<CallActivity> calls = List.copyOf(model.getModelElementsByType(CallActivity.class));
         Stream<String> forms = Stream.concat(

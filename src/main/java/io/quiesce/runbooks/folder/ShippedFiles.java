@@ -1,7 +1,13 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.ScriptFiles;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
@@ -43,6 +49,22 @@ public final class ShippedFiles {
                 readDiagrams().texts(),
                 readForms().texts(),
                 readScripts().texts());
+    }
+
+    /** Reads every shipped file, including the diagrams and forms that are made from the scripts of a stack. */
+    public FileSet readAll() {
+        Map<String, String> scripts = readScripts().texts();
+        Map<String, FileText> all = new TreeMap<>();
+        BiConsumer<String, Map<String, String>> add =
+                (folder, texts) -> texts.forEach((name, text) -> all.put(folder + name, FileText.of(text)));
+        for (ScriptStack stack : ScriptStack.among(scripts, List.of())) {
+            add.accept(ScriptFiles.PLACE, stack.diagrams());
+            add.accept("forms/", stack.forms());
+        }
+        add.accept(ScriptFiles.PLACE, ProcessFiles.among(readDiagrams().texts(), processes).diagrams());
+        add.accept("forms/", readForms().texts());
+        add.accept(ScriptFiles.PLACE, scripts);
+        return new FileSet(all);
     }
 
     public RunbookFiles readDiagrams() {

@@ -20,9 +20,8 @@ public final class DeploymentRefused extends ParseException {
 
     private final transient List<Violation> violations;
 
-    /** @param neededBeside files that come with Quiesce and are missing in the deployment */
-    public DeploymentRefused(List<Violation> violations, List<String> neededBeside) {
-        super(message(violations, neededBeside), violations.get(0).file(), List.of(), List.of());
+    public DeploymentRefused(List<Violation> violations) {
+        super(message(violations), violations.get(0).file(), List.of(), List.of());
         this.violations = List.copyOf(violations);
         resorceReports.clear();
         Map<String, List<Problem>> byFile = new LinkedHashMap<>();
@@ -36,18 +35,13 @@ public final class DeploymentRefused extends ParseException {
         return violations;
     }
 
-    private static String message(List<Violation> violations, List<String> neededBeside) {
+    private static String message(List<Violation> violations) {
         List<DeploymentFault> faults = DeploymentFault.behind(violations);
         StringBuilder message =
-                new StringBuilder("The deployment is refused, and what is deployed stays as it is. %s wrong:"
-                        .formatted(faults.size() == 1 ? "One thing is" : faults.size() + " things are"));
+                new StringBuilder("Deployment refused; the current version stays in use. %s:"
+                        .formatted(faults.size() == 1 ? "1 problem" : faults.size() + " problems"));
         faults.forEach(fault -> message.append('\n').append(fault.sentence()));
-        if (!neededBeside.isEmpty()) {
-            message.append("\nOf what comes with Quiesce it needs these files beside it: ")
-                    .append(String.join(", ", neededBeside))
-                    .append('.');
-        }
-        return message.append("\nThe rules are explained in docs/reference/rules.md.")
+        return message.append("\nThe rules are explained at /manual/reference/rules.")
                 .toString();
     }
 

@@ -72,6 +72,11 @@ public final class EditedRunbooks {
         return List.copyOf(edits.values());
     }
 
+    /** Returns the ids of all deployed runbooks, edited or not. */
+    public List<String> runbookIds() {
+        return newest().map(ProcessDefinition::getKey).toList();
+    }
+
     /** Returns the edits that some cluster refuses until they are released. */
     public List<Edit> waiting() {
         return rules.ofAll().secondPerson()

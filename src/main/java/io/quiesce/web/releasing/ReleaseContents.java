@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Describes a runbook for the person who releases it. Pure. */
-final class ReleaseContents {
+public final class ReleaseContents {
 
     private ReleaseContents() {}
 
@@ -43,12 +43,12 @@ final class ReleaseContents {
                         .toList();
     }
 
-    private static Stream<String> sentences(DiagramDifference difference) {
+    public static Stream<String> sentences(DiagramDifference difference) {
         return Stream.of(
                         Map.entry("Removed from", difference.removed()),
                         Map.entry("Changed in", difference.changed()),
                         Map.entry("Added to", difference.added()),
-                        Map.entry("Rerouted in", difference.rerouted()))
+                        Map.entry("Changed connections in", difference.rerouted()))
                 .filter(part -> !part.getValue().isEmpty())
                 .map(part ->
                         "%s %s: %s".formatted(part.getKey(), difference.process(), String.join(", ", part.getValue())));

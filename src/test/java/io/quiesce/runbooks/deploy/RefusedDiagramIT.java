@@ -81,7 +81,7 @@ class RefusedDiagramIT {
                         .extracting(Violation::rule)
                         .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
                 .hasMessageStartingWith(
-                        "The deployment is refused, and what is deployed stays as it is. 2 things are wrong:")
+                        "Deployment refused; the current version stays in use. 2 problems:")
                 .hasMessageContaining(DIAGRAM
                         + ", Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'."
                         + " Apply the template of a step to it.");
@@ -92,20 +92,20 @@ class RefusedDiagramIT {
     }
 
     @Test
-    void overRestASingleFileIsAnswered400WithAllThatIsMissing() throws IOException {
+    void overRestFilesThatAreNeitherSentNorShippedAreAnswered400() throws IOException {
         assertThat(rest.deploy("whole", byFileName(Shipped.runbook(RUNBOOK))).statusCode())
                 .isEqualTo(200);
         JsonNode before = rest.get("process-definition/key/" + RUNBOOK);
 
         HttpResponse<String> answer = rest.deploy(
-                "refused", Map.of(RUNBOOK + ".bpmn", Shipped.runbook(RUNBOOK).get(DIAGRAM)));
+                "refused", Map.of(RUNBOOK + ".bpmn", Shipped.runbook(RUNBOOK).get(DIAGRAM).replace("\"watch-recovery\"", "\"our-phase\"").replace(RUNBOOK + "-start", "our-form")));
 
         assertThat(answer.statusCode()).isEqualTo(400);
         JsonNode body = new ObjectMapper().readTree(answer.body());
         assertThat(body.path("message").asText())
-                .contains("[missing-process]: The process 'watch-recovery', which it calls, is not in this deployment."
-                        + " Add the file watch-recovery.bpmn to the deployment, or correct the id.")
-                .contains("[missing-form]: The form 'vxvm-assess-recovery-start' is not in this deployment.");
+                .contains("[missing-process]: The process 'our-phase', which it calls, is not in this deployment."
+                        + " Add the file our-phase.bpmn to the deployment, or correct the id.")
+                .contains("[missing-form]: The form 'our-form' is not in this deployment.");
         assertThat(body.path("details").path(RUNBOOK + ".bpmn").path("errors").findValuesAsText("mainElementId"))
                 .containsExactlyInAnyOrder("Call_WatchRecovery", "Start_AssessmentRequested");
         JsonNode active = rest.get("process-definition/key/" + RUNBOOK);

@@ -92,6 +92,9 @@ class WatchedFolderIT {
     DeployedRunbooks memory;
 
     @Autowired
+    VersionHistory history;
+
+    @Autowired
     PlatformTransactionManager transactions;
 
     @Autowired
@@ -228,7 +231,7 @@ class WatchedFolderIT {
                 .findFirst()
                 .orElseThrow();
         StartForms otherLists = new StartForms(new Inventory(List.of()));
-        RunbookDeployments withOtherInventory = new RunbookDeployments(repository, otherLists, memory, transactions);
+        RunbookDeployments withOtherInventory = new RunbookDeployments(repository, otherLists, memory, history, transactions);
 
         assertThat(deployed(deployments, shutdown)).isFalse();
         assertThat(deployed(withOtherInventory, shutdown)).isTrue();
@@ -241,7 +244,7 @@ class WatchedFolderIT {
     void anInternalErrorIsReportedAsAnUndeployableRunbook() {
         StartForms broken = new StartForms(null);
 
-        DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, transactions)
+        DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, history, transactions)
                 .deploy(Door.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
 
         assertThat(outcome)

@@ -4,7 +4,9 @@ import io.quiesce.app.cli.CommandFailure;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.inventory.Names;
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.ModelerTemplates;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import java.io.IOException;
@@ -18,7 +20,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Saves a diagram that Quiesce makes from scripts, so that an editor can go on with it. */
+/** Saves a shipped or generated diagram, and the Modeler's templates. Never overwrites a file. */
 @Command(
         name = "diagram",
         description = "Save the diagram of a runbook into a folder of runbooks, to edit it in Camunda Modeler.")
@@ -41,21 +43,42 @@ public final class DiagramCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage("%s is no folder. Name the folder that holds your runbooks.".formatted(folder));
+            throw CommandFailure.usage("%s is not a folder. Name the folder that contains your runbooks.".formatted(folder));
         }
         String name = runbook + ".bpmn";
         try {
             FolderFiles files = FolderFiles.in(folder);
             if (files.contents().containsKey(name) || files.contents().containsKey("processes/" + name)) {
-                throw CommandFailure.fault("%s has a file %s already. It was not replaced.".formatted(folder, name));
+                throw CommandFailure.fault("%s already contains %s. It was not replaced.".formatted(folder, name));
             }
             Path file = Files.writeString(folder.resolve(name), diagram(name, files), StandardOpenOption.CREATE_NEW);
-            console.line("Saved ", file, ". Once it is deployed, it replaces the diagram of that id.");
+            console.line("Saved ", file, ". Once it is deployed, it replaces the diagram with the same id.");
+            saveTemplates();
             console.document(new Saved(file.toString()));
             return Exit.OK;
         } catch (IOException failed) {
             throw CommandFailure.fault("The diagram cannot be saved in %s: %s".formatted(folder, failed));
         }
+    }
+
+    /** Writes all templates or none, because the Modeler reports duplicates in a mix of two releases. */
+    private void saveTemplates() throws IOException {
+        Path target = folder.resolve(ModelerTemplates.FOLDER);
+        Map<Path, String> missing = new TreeMap<>();
+        for (Map.Entry<String, String> template : ModelerTemplates.read().entrySet()) {
+            Path file = folder.resolve(template.getKey());
+            if (Files.notExists(file)) {
+                missing.put(file, template.getValue());
+            } else if (!FileText.of(Files.readAllBytes(file)).text().equals(template.getValue())) {
+                console.line("Kept the templates in ", target, ", which differ from this release's. Remove them to get the current ones next time.");
+                return;
+            }
+        }
+        Files.createDirectories(target);
+        for (Map.Entry<Path, String> file : missing.entrySet()) {
+            Files.writeString(file.getKey(), file.getValue(), StandardOpenOption.CREATE_NEW);
+        }
+        console.line("The templates for Camunda Modeler are in ", target, ".");
     }
 
     private String diagram(String name, FolderFiles files) {

@@ -183,6 +183,22 @@ class LintCommandTest {
     }
 
     @Test
+    void aDiagramComesWithTheTemplatesAndKeepsEditedOnes() throws IOException {
+        Path template = Path.of(".camunda/element-templates/1-shared.json");
+
+        Session.of("diagram", "hosts-shutdown", folder.toString());
+
+        assertThat(folder.resolve(template)).hasSameTextualContentAs(template);
+        assertThat(folder.resolve(template).getParent().toFile().list())
+                .containsExactlyInAnyOrder(template.getParent().toFile().list());
+
+        Files.writeString(folder.resolve(template), "[]");
+
+        assertThat(Session.of("diagram", "hosts-restart", folder.toString()).out()).contains("Kept the templates");
+        assertThat(folder.resolve(template)).hasContent("[]");
+    }
+
+    @Test
     void aFolderWithoutRunbooksIsNotClean() {
         assertThat(Session.of("lint", folder.toString()).exitCode()).isEqualTo(1);
         assertThat(Session.of("lint", folder.resolve("none").toString()).exitCode())

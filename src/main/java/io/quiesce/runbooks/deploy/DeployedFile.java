@@ -1,0 +1,21 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.runbooks.folder.RunbookFile;
+
+/** A file of one version of a runbook, compared with what Quiesce ships. */
+public record DeployedFile(RunbookFile file, Status status) {
+
+    public enum Status {
+        SHIPPED,
+        /** As an earlier release shipped it. */
+        OUTDATED,
+        EDITED,
+        /** Quiesce ships nothing with its id. */
+        ADDED
+    }
+
+    /** Whether it is the site's work, which only an editor may replace. */
+    public boolean isOwn() {
+        return status == Status.EDITED || status == Status.ADDED;
+    }
+}

@@ -1,0 +1,30 @@
+package io.quiesce.runbooks.deploy;
+
+import java.time.Instant;
+
+/**
+ * One version of a runbook.
+ *
+ * @param source as the deploying client named it; may be empty
+ * @param person who deployed it; empty if Quiesce did
+ */
+public record DeployedVersion(
+        String definitionId, String runbook, String name, int number, String deploymentId, Instant deployedAt, String source, String person) {
+
+    /** A client can name any source, so that alone proves nothing. */
+    boolean cameThrough(Door door) {
+        return person.isEmpty() && source.equals(door.source());
+    }
+
+    boolean isUpload() {
+        return !cameThrough(Door.SHIPPED) && !cameThrough(Door.WATCHED);
+    }
+
+    /** Names the person, or else where the files came from. */
+    public String deployedBy() {
+        if (!person.isEmpty()) {
+            return person;
+        }
+        return cameThrough(Door.WATCHED) ? "the watched folder" : "Quiesce";
+    }
+}

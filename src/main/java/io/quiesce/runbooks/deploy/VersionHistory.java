@@ -1,0 +1,115 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.core.database.EngineViews;
+import io.quiesce.runbooks.deploy.DeployedFile.Status;
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.folder.FileSet;
+import io.quiesce.runbooks.folder.RunbookFile;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Reads the versions of a runbook, and tells the site's own files from shipped ones. Checks no rights. Thread-safe;
+ * uses the caller's transaction.
+ */
+@Component
+public final class VersionHistory {
+
+    private final JdbcClient jdbc;
+    private final ShippedFiles shipped;
+
+    /** By the id of the definition, while memory allows. A deployment never changes. */
+    private final Map<String, List<DeployedFile>> files = new ConcurrentReferenceHashMap<>();
+
+    VersionHistory(JdbcClient jdbc, ShippedFiles shipped) {
+        this.jdbc = jdbc;
+        this.shipped = shipped;
+    }
+
+    /** Returns the versions up to a number, the newest first. */
+    public List<DeployedVersion> findUpTo(String runbook, int number, int limit) {
+        String sql =
+                """
+                select p.id, coalesce(p.name, p.process), p.version, d.id, d.deployed_at, coalesce(d.source, ''), coalesce(d.person, '')
+                from %s p join %s d on d.id = p.deployment
+                where p.process = ? and p.version <= ? and p.tenant is null
+                order by p.version desc fetch first %s rows only""";
+        return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS, EngineViews.DEPLOYMENTS, limit))
+                .params(runbook, number)
+                .query((row, index) -> new DeployedVersion(
+                        row.getString(1), runbook, row.getString(2), row.getInt(3), row.getString(4),
+                        row.getTimestamp(5).toInstant(), row.getString(6), row.getString(7)))
+                .list();
+    }
+
+    public Optional<DeployedVersion> findCurrent(String runbook) {
+        return findUpTo(runbook, Integer.MAX_VALUE, 1).stream().findFirst();
+    }
+
+    /** Returns the edited and added files of the current version; none if the runbook is not deployed. */
+    public List<RunbookFile> findOwnFiles(String runbook) {
+        return findCurrent(runbook).stream()
+                .flatMap(version -> findFiles(version).stream())
+                .filter(DeployedFile::isOwn)
+                .map(DeployedFile::file)
+                .toList();
+    }
+
+    /** Returns the files that a version uses, its own diagram first. Its deployment may contain others. */
+    public List<DeployedFile> findFiles(DeployedVersion version) {
+        return files.computeIfAbsent(version.definitionId(), id -> {
+            SingletonSupplier<FileSet> originals = SingletonSupplier.of(shipped::readAll);
+            return new FileSet(findResources(version.deploymentId()))
+                    .usedBy(version.runbook()).stream()
+                            .map(file -> new DeployedFile(
+                                    file, RunbookContent.isInJar(file) ? Status.SHIPPED : compare(file, originals.obtain())))
+                            .toList();
+        });
+    }
+
+    Map<String, FileText> findResources(String deploymentId) {
+        return jdbc.sql("select name, content from %s r where deployment = ?".formatted(EngineViews.RESOURCES))
+                .param(deploymentId)
+                .query((row, index) -> Map.entry(row.getString(1), FileText.of(row.getBytes(2))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first));
+    }
+
+    /** For a file that is not in the jar. If it equals its original, the site has edited that beside the application. */
+    private Status compare(RunbookFile file, FileSet originals) {
+        Optional<RunbookFile> original = originals.find(file.kind(), file.id());
+        if (original.filter(found -> RunbookContent.hasText(file, found.text())).isEmpty() && wasShipped(file)) {
+            return Status.OUTDATED;
+        }
+        return original.isPresent() ? Status.EDITED : Status.ADDED;
+    }
+
+    /**
+     * The deployments of the shipped runbooks record what earlier releases shipped. A file that is in none of them
+     * counts as the site's own, so it is never replaced by mistake.
+     */
+    private boolean wasShipped(RunbookFile file) {
+        String sql =
+                """
+                select content from %s r
+                where name = ? and deployment in (select id from %s d where source = ? and person is null)""";
+        String name = (file.kind() == FileKind.FORM ? "forms/" : ScriptFiles.PLACE) + file.path();
+        try (Stream<String> texts = jdbc.sql(sql.formatted(EngineViews.RESOURCES, EngineViews.DEPLOYMENTS))
+                .params(name, Door.SHIPPED.source())
+                .query((row, index) -> FileText.of(row.getBytes(1)).text())
+                .stream()) {
+            return texts.distinct().anyMatch(text -> RunbookContent.hasText(file, text));
+        }
+    }
+}

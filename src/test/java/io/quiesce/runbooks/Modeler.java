@@ -1,0 +1,57 @@
+package io.quiesce.runbooks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** What an editor does with Camunda Modeler. The request follows {@code deployDiagram} in its {@code CamundaAPI.js}. */
+public record Modeler(int port, String person, String password) {
+
+    private static final String BOUNDARY = "frontier";
+
+    /** Returns the files of a download, by their paths within its folder. */
+    public static Map<String, String> unzip(byte[] download) throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(download))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName().split("/", 2)[1], new String(zip.readAllBytes(), UTF_8));
+            }
+        }
+        return files;
+    }
+
+    /** Presses the button Deploy. */
+    public HttpResponse<String> deploy(String name, Map<String, String> files) {
+        StringBuilder body = new StringBuilder()
+                .append(part("name=\"deployment-name\"", name))
+                .append(part("name=\"deployment-source\"", "Camunda Modeler"))
+                .append(part("name=\"enable-duplicate-filtering\"", "true"));
+        files.forEach((file, text) -> body.append(part(
+                "name=\"%1$s\"; filename=\"%1$s\"\r\nContent-Type: %2$s"
+                        .formatted(file, file.endsWith(".bpmn") ? "text/xml" : "application/octet-stream"),
+                text)));
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/engine-rest/deployment/create"))
+                .header("Accept", "application/json")
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((person + ":" + password).getBytes(UTF_8)))
+                .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
+                .POST(BodyPublishers.ofString(body + "--" + BOUNDARY + "--\r\n"))
+                .build();
+        return HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofString()).join();
+    }
+
+    private static String part(String headers, String content) {
+        return "--%s\r\nContent-Disposition: form-data; %s\r\n\r\n%s\r\n".formatted(BOUNDARY, headers, content);
+    }
+}
