@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quiesce.steps.templates.ChosenTemplate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +16,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
 /** What an editor does with Camunda Modeler. The request follows {@code deployDiagram} in its {@code CamundaAPI.js}. */
 public record Modeler(int port, String person, String password) {
@@ -30,6 +36,19 @@ public record Modeler(int port, String person, String password) {
             }
         }
         return files;
+    }
+
+    /** Draws a command for all nodes after an element, with the template <i>Run command, ask if it fails</i>. */
+    public static String addCommand(String diagram, String after, String name, String command) {
+        BpmnModelInstance model = Bpmn.readModelFromStream(new ByteArrayInputStream(diagram.getBytes(UTF_8)));
+        FlowNode previous = model.getModelElementById(after);
+        SequenceFlow onwards = previous.getOutgoing().iterator().next();
+        previous.getOutgoing().remove(onwards);
+        CallActivity call = previous.builder().callActivity("Call_Added").name(name).getElement();
+        onwards.setSource(call);
+        call.getOutgoing().add(onwards);
+        ChosenTemplate.choose("run-command", call, Map.of("Nodes", "all", "Command", command, "Does it change something?", "yes"));
+        return Bpmn.convertToString(model);
     }
 
     /** Presses the button Deploy. */

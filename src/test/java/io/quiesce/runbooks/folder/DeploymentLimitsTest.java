@@ -89,7 +89,7 @@ class DeploymentLimitsTest {
     void refusesAndNamesTheLimit(Supplier<Map<String, String>> files, String limit) {
         assertThatThrownBy(() -> check.deploy(deployment(files.get())))
                 .isInstanceOf(DeploymentRefused.class)
-                .hasMessageContaining("One thing is wrong")
+                .hasMessageContaining("1 problem:")
                 .hasMessageContaining("exceeds the limit of " + limit);
     }
 

@@ -78,6 +78,18 @@ class PackageInBrowserIT {
         assertCockpitAndAdminLoad(tasklist, port);
     }
 
+    @Test
+    void oneEditedFileGoesFromTheDownloadToAPlan(@TempDir Path downloads) throws IOException {
+        int port = processes
+                .own(unpacked.startCommand("--server.port=0", "--quiesce.lab-pace=0.2"))
+                .awaitPort();
+        EditorTour tour = new EditorTour(new OurPages(browser), port, downloads);
+
+        tour.deployOneEditedFile(tour.downloadInTwoClicks());
+
+        tour.seeTheStepInAPlan();
+    }
+
     private void shutDownUnflushedAndRestart(Tasklist tasklist, LabHosts hosts) {
         hosts.fault("ovs-e1", "frozen-flush", Map.of());
         tasklist.searchRunbook("vStorage", "Open vStorage: shut down environment");
