@@ -8,6 +8,7 @@ import io.quiesce.inventory.Site;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.record.transcript.AbortedRuns;
 import io.quiesce.record.transcript.Debts;
 import io.quiesce.record.transcript.Decisions;
@@ -59,6 +60,7 @@ final class RunEnd {
     private final ChildRuns children;
     private final RunTimes times;
     private final AuditLog audit;
+    private final StepResults results;
     private final Debts debts;
     private final Decisions decisions;
     private final WaitingRuns waiting;
@@ -74,10 +76,12 @@ final class RunEnd {
             ChildRuns children,
             RunTimes times,
             AuditLog audit,
+            StepResults results,
             Debts debts,
             Decisions decisions,
             WaitingRuns waiting,
             List<LockTaken> stateWatchers) {
+        this.results = results;
         this.debts = debts;
         this.leases = leases;
         this.work = work;
@@ -110,6 +114,7 @@ final class RunEnd {
         }
         leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
+                results.closeAll(runId, lease.person());
                 listeners.forEach(listener -> listener.over(runId));
                 if (!leases.isEffectUnknown(runId)) {
                     leases.release(runId);
@@ -202,6 +207,7 @@ final class RunEnd {
 
     private void deleted(Lease lease, String person, @Nullable String reason) {
         leases.keepForCleaning(lease.runId());
+        results.closeAll(lease.runId(), lease.person());
         children.keepEnd(lease.runId(), "", false);
         // an abort has already written its own note
         if (aborted.of(lease.runId()).isEmpty()) {

@@ -330,4 +330,17 @@ public final class StoryRun {
         assertThat(answer.path("tone").asText()).isEqualTo("remarks");
         assertThat(answer.path("headline").asText()).contains(words);
     }
+
+    /** Returns the summaries of the results that have reached the audit log. */
+    public List<String> loggedResults() {
+        return column("select text from audit_event where run_id = ? and kind = 'step-result' order by no");
+    }
+
+    /** Returns the rows of the exported results that are OK, or the others, each as its node and its sentence. */
+    public List<String> evidence(boolean ok) {
+        return page("record.json").path("results").findParents("cells").stream()
+                .filter(row -> row.path("ok").asBoolean() == ok)
+                .map(row -> row.path("node").asText() + " " + row.path("text").asText())
+                .toList();
+    }
 }

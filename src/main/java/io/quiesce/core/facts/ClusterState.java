@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,13 +89,17 @@ public record ClusterState(
 
     /** Returns the time of the first of the states that have shown this problem without a break. */
     public Instant since(CheckResult problem) {
-        return firstSeen.getOrDefault(key(problem), checkedAt);
+        // states of earlier releases know a problem by the bare names of its nodes
+        return firstSeen.getOrDefault(key(problem), firstSeen.getOrDefault(key(problem, CheckResult.Item::name), checkedAt));
     }
 
-    /** A problem stays the same while its check, its status and its nodes do. The sentence may hold changing numbers. */
+    /** A problem stays the same while its check, its status and what it says of each node do. Numbers may change. */
     private static String key(CheckResult problem) {
-        List<String> nodes =
-                problem.nodes().stream().map(CheckResult.Item::name).sorted().toList();
+        return key(problem, node -> node.name() + ": " + node.detail().replaceAll("\\d+", ""));
+    }
+
+    private static String key(CheckResult problem, Function<CheckResult.Item, String> ofNode) {
+        List<String> nodes = problem.nodes().stream().map(ofNode).sorted().toList();
         return List.of(problem.name(), problem.subject(), problem.status(), nodes)
                 .toString();
     }

@@ -19,6 +19,8 @@ public enum AuditKind {
     HOST_CHANGED(AuditCategory.CHANGES, "Change"),
     RUN_STARTED(AuditCategory.RUNS, "Start"),
     HOST_POLLED(AuditCategory.RUNS, "Poll"),
+    STEP_RESULT(AuditCategory.RUNS, "Result"),
+    STEP_EVIDENCE(AuditCategory.RUNS, "Evidence"),
     RUN_ENDED(AuditCategory.RUNS, "End"),
     RUN_DELETED(AuditCategory.RUNS, "Run deleted"),
     RUN_REMOVED(AuditCategory.RUNS, "Run removed"),

@@ -33,6 +33,7 @@ public final class AuditLog {
     private record ActingToken(String id, String name) {}
 
     private final AuditRows rows;
+    private final HostIndex hosts;
     private final TransactionTemplate atOnce;
     private final SiemLog siem;
     private final Clock clock;
@@ -41,6 +42,7 @@ public final class AuditLog {
 
     AuditLog(JdbcClient jdbc, PlatformTransactionManager transactions, SiemLog siem, Clock clock) {
         this.rows = new AuditRows(jdbc);
+        this.hosts = new HostIndex(jdbc);
         this.atOnce = new TransactionTemplate(transactions);
         this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.siem = siem;
@@ -66,6 +68,7 @@ public final class AuditLog {
     /** Records an event in the caller's transaction, if there is one. So it is stored only if it takes effect. */
     public void record(AuditEvent event) {
         AuditEntry entry = rows.insert(clock.instant(), withToken(event), false);
+        hosts.add(entry);
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             siem.write(entry.jsonLine());
             return;

@@ -91,11 +91,16 @@ public final class AuditRows {
     }
 
     private AuditEvent withPlaceOfRun(AuditEvent event) {
-        return first("run_id = ? and runbook <> '' order by run_id, no", event.runId())
+        return findStart(event.runId())
                 .map(start -> event.withRunbook(start.runbook())
                         .withCluster(event.cluster().isEmpty() ? start.cluster() : event.cluster())
                         .withNode(event.node().isEmpty() ? start.node() : event.node()))
                 .orElse(event);
+    }
+
+    /** Returns the first event that names the run's runbook. Only a run before release 1.0 may lack its real start. */
+    Optional<AuditEntry> findStart(String runId) {
+        return first("run_id = ? and runbook <> '' order by run_id, no", runId);
     }
 
     Optional<AuditEntry> latest(AuditKind kind) {

@@ -1,12 +1,15 @@
 package io.quiesce.record.results;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -21,11 +24,13 @@ public final class StepResults {
 
     private final JdbcClient jdbc;
     private final Transcript transcript;
+    private final AuditLog audit;
     private final Clock clock;
 
-    StepResults(JdbcClient jdbc, Transcript transcript, Clock clock) {
+    StepResults(JdbcClient jdbc, Transcript transcript, AuditLog audit, Clock clock) {
         this.jdbc = jdbc;
         this.transcript = transcript;
+        this.audit = audit;
         this.clock = clock;
     }
 
@@ -45,6 +50,34 @@ public final class StepResults {
     /** Returns the results of a run, the oldest first. */
     public List<StepResult> findAll(String runId) {
         return findSummaries(runId).stream().map(this::withRows).toList();
+    }
+
+    /** Returns the rows of the run's open result of this kind; none if it has no such result. */
+    public List<ResultRow> findOpenRows(String runId, String kind) {
+        return findOpen(runId, kind::equals).flatMap(header -> withRows(header).rows().stream()).toList();
+    }
+
+    private Stream<ResultSummary> findOpen(String runId, Predicate<String> kinds) {
+        return findSummaries(runId).stream().filter(header -> !header.closed() && kinds.test(header.kind()));
+    }
+
+    /** Makes the run's open result of this kind final, if it has one, and copies it into the audit log. */
+    public void close(Origin origin, String kind) {
+        findOpen(origin.runId(), kind::equals).forEach(header -> close(origin.runId(), header.no(), origin.person()));
+    }
+
+    private void close(String runId, long no, String person) {
+        transcript.write(() -> {
+            if (jdbc.sql("update step_result set closed = true where no = ? and not closed").param(no).update() > 0) {
+                ResultEvents.from(find(runId, no).orElseThrow(), person)
+                        .forEach(event -> audit.record(event.withRun(runId)));
+            }
+        });
+    }
+
+    /** Closes the results that a run leaves unfinished, in the transaction that ends the run. */
+    public void closeAll(String runId, String person) {
+        findOpen(runId, any -> true).forEach(header -> close(runId, header.no(), person));
     }
 
     private StepResult withRows(ResultSummary header) {

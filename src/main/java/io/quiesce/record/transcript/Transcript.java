@@ -77,6 +77,8 @@ public final class Transcript {
                     or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
                     .formatted(NOT_LEFT_RUNNING);
 
+    private static final String CANCELLED = "cancelled by Quiesce; its effect is unknown";
+
     private static final int MAX_TEXT = 4000;
 
     private final JdbcClient jdbc;
@@ -265,6 +267,8 @@ public final class Transcript {
     }
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
+        // runners restore the flag after an interrupt has ended their wait
+        boolean isCancelled = Thread.currentThread().isInterrupted();
         CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.runId(), target, command, number);
         atOnce.executeWithoutResult(status -> {
             if (result instanceof Exited exited) {
@@ -273,18 +277,27 @@ public final class Transcript {
             } else if (result instanceof NotStarted notStarted) {
                 end(number, "not started", null, notStarted.reason() + ": " + notStarted.why());
             } else if (result instanceof TimedOut timedOut) {
-                end(number, "timed out", null, timedOutDetail(timedOut));
+                endUnknown(number, "timed out", isCancelled, timedOutDetail(timedOut, isCancelled));
                 printed.keep(timedOut.out(), timedOut.err());
             } else if (result instanceof ConnectionLost lost) {
-                end(number, "connection lost", null, lost.why());
+                boolean isOurs = isCancelled && !lost.hasEnded();
+                endUnknown(number, "connection lost", isOurs, isOurs ? CANCELLED + "; " + lost.why() : lost.why());
                 printed.keep(lost.out(), lost.err());
             }
         });
         printed.remember();
     }
 
-    private static String timedOutDetail(TimedOut timedOut) {
-        String after = "no answer within " + timedOut.after().toMillis() + " ms";
+    /** A cancelled command keeps its outcome, by which later steps know that it may still be running. */
+    private void endUnknown(long number, String outcome, boolean isCancelled, String detail) {
+        end(number, outcome, null, detail);
+        if (isCancelled) {
+            update("update command set cancelled = true where no = ?", number);
+        }
+    }
+
+    private static String timedOutDetail(TimedOut timedOut, boolean isCancelled) {
+        String after = isCancelled ? CANCELLED : "no answer within " + timedOut.after().toMillis() + " ms";
         return timedOut.left() < 0 ? after : after + "; " + timedOut.left() + " processes left after the kill";
     }
 

@@ -4,6 +4,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.facts.Surveyed;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.lease.Lease;
 import java.time.Clock;
 import java.time.Duration;
@@ -95,6 +96,11 @@ public record StepContext(
      */
     public <T extends Surveyed> T approvedPlan(Class<T> type) {
         return services.plans.requireApproved(runId, type);
+    }
+
+    /** Says where this step's entries in the record come from. */
+    public Origin origin() {
+        return new Origin(runId, workId, step, person);
     }
 
     /** Adds a sentence to the run's transcript. */

@@ -3,6 +3,10 @@ package io.quiesce.web.auditlog;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.runbooks.forms.VisibleText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumSet;
@@ -19,7 +23,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     private static final Set<AuditKind> REFUSED =
             EnumSet.of(AuditKind.LOGIN_FAILED, AuditKind.REFUSED, AuditKind.INVENTORY_REFUSED);
     private static final List<String> DETAILS =
-            List.of("address", "warnings", "accepted", "changed", "byTokenName", "repeats");
+            List.of("address", "warnings", "accepted", "changed", "snapshot", "seenAt", "byTokenName", "repeats");
 
     public String time() {
         return TIME.format(entry.at().atZone(zone));
@@ -41,13 +45,40 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         if (BAD.stream().anyMatch(entry::is)) {
             return "q-status q-status-critical";
         }
-        return REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
+        return isProblem() || REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
     }
 
     /** Earlier releases have recorded each poll of a flush as a change, and their events are sealed. */
     public boolean isPoll() {
         return entry.is(AuditKind.HOST_POLLED)
                 || (entry.is(AuditKind.HOST_CHANGED) && entry.text().startsWith("Sent 'volumes-poll' "));
+    }
+
+    public boolean isEvidence() {
+        return entry.is(AuditKind.STEP_EVIDENCE);
+    }
+
+    private boolean isOfResult() {
+        return isEvidence() || entry.is(AuditKind.STEP_RESULT);
+    }
+
+    /** Whether this is a result, or a row of one, that is not OK. */
+    boolean isProblem() {
+        return isOfResult() && !entry.detail("ok").equals("true");
+    }
+
+    /** Returns the fragment that selects the entry's step on the run's page; empty if the entry has no activity id. */
+    public String stepFragment() {
+        boolean hasActivity = isOfResult() || isPoll() || entry.is(AuditKind.HOST_CHANGED);
+        return hasActivity ? "#step=" + URLEncoder.encode(entry.detail("step"), StandardCharsets.UTF_8) : "";
+    }
+
+    private String seenAt() {
+        try {
+            return TIME.format(Instant.parse(entry.detail("seenAt")).atZone(zone));
+        } catch (DateTimeException altered) {
+            return entry.detail("seenAt");
+        }
     }
 
     public boolean isForce() {
@@ -77,7 +108,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
                 // earlier releases have only the codes of accepted warnings
                 .filter(name ->
                         !name.equals("accepted") || entry.detail("warnings").isEmpty())
-                .map(name -> label(name) + VisibleText.in(entry.detail(name)))
+                .map(name -> label(name) + VisibleText.in(name.equals("seenAt") ? seenAt() : entry.detail(name)))
                 .collect(Collectors.joining(" · "));
     }
 
@@ -96,6 +127,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     private static String label(String detail) {
         return switch (detail) {
             case "byTokenName" -> "with the token: ";
+            case "seenAt" -> "seen at ";
             case "warnings" -> "";
             default -> detail + ": ";
         };

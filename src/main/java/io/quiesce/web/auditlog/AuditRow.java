@@ -2,6 +2,7 @@ package io.quiesce.web.auditlog;
 
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditKind;
+import io.quiesce.runbooks.forms.VisibleText;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A row of the page: one entry, or the changes or the polls that one run sent on one day.
+ * A row of the page: one entry, the changes or the polls that one run sent on one day, or the good rows of one result.
  *
  * @param lines newest first; never empty
  * @param day the heading above the row; empty unless the row is the first of its day
@@ -24,7 +25,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
 
     /** Changes share a row if they agree in all that the row says about them. */
-    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed, boolean isPoll) {}
+    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed, boolean isPoll, String result) {}
 
     /**
      * @param entries newest first
@@ -52,14 +53,16 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         for (AuditEntry entry : entries) {
             LocalDate day = LocalDate.ofInstant(entry.at(), zone);
             AuditLine line = new AuditLine(entry, zone);
-            Object key = (entry.is(AuditKind.HOST_CHANGED) || line.isPoll()) && !entry.forced()
+            boolean isRoutine = entry.is(AuditKind.HOST_CHANGED) || line.isPoll() || (line.isEvidence() && !line.isProblem());
+            Object key = isRoutine && !entry.forced()
                     ? new Fold(
                             entry.runId(),
                             entry.person(),
                             entry.cluster(),
                             day,
                             unsealed.contains(entry.no()),
-                            line.isPoll())
+                            line.isPoll(),
+                            entry.detail("result"))
                     : entry.no();
             groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(line);
         }
@@ -74,13 +77,27 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         return lines.size() > 1;
     }
 
-    /** Names the hosts of folded changes. */
+    public String kind() {
+        if (newest().isPoll()) {
+            return "Polls";
+        }
+        return isFolded() && !newest().isEvidence() ? "Changes" : newest().kind();
+    }
+
+    /** Names the hosts of folded entries. */
     public String title() {
         long hosts = lines.stream().map(AuditLine::node).distinct().count();
-        return (newest().isPoll() ? "Polled " : "Changed ") + (hosts == 1 ? newest().node() : hosts + " hosts");
+        String place = hosts == 1 ? newest().node() : hosts + " hosts";
+        if (newest().isEvidence()) {
+            return VisibleText.in(newest().entry().detail("title")) + ": evidence from " + place;
+        }
+        return (newest().isPoll() ? "Polled " : "Changed ") + place;
     }
 
     public String extent() {
+        if (newest().isEvidence()) {
+            return lines.size() + " entries";
+        }
         return (newest().isPoll() ? "since " : lines.size() + " changes since ")
                 + lines.get(lines.size() - 1).time().substring(0, "00:00".length());
     }

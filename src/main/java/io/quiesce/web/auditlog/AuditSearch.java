@@ -174,7 +174,7 @@ public final class AuditSearch {
                     .min(Position.NEWEST_FIRST)
                     .orElseThrow()
                     .no();
-            // two walks find an entry whose person is also its second person
+            // two walks may find the same entry, as when its person is also its second person
             open.stream().filter(ahead -> ahead.getFirst().no() == newest).forEach(Deque::removeFirst);
             numbers.add(newest);
         }

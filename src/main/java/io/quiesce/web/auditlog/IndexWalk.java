@@ -1,6 +1,7 @@
 package io.quiesce.web.auditlog;
 
 import io.quiesce.record.audit.AuditCategory;
+import io.quiesce.record.audit.HostIndex;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -38,6 +39,7 @@ final class IndexWalk {
 
     private final JdbcClient jdbc;
     private final AuditCategory category;
+    private final String source;
     private final String order;
     private final List<String> conditions = new ArrayList<>();
     private final List<Object> values = new ArrayList<>();
@@ -49,6 +51,7 @@ final class IndexWalk {
     private IndexWalk(JdbcClient jdbc, AuditQuery query, String filter, String column, AuditCategory category) {
         this.jdbc = jdbc;
         this.category = category;
+        this.source = "audit_event";
         List<String> others = new ArrayList<>(filters(query).skip(1).toList());
         List<String> constant = new ArrayList<>();
         if (!filter.isEmpty()) {
@@ -63,8 +66,7 @@ final class IndexWalk {
         where("category = ?", category.value());
         // H2 reads an index in order only if the clause names its constant columns too
         this.order = String.join(", ", constant) + ", happened_at desc, no desc";
-        query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
-        query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
+        checkPeriod(query);
         others.forEach(other -> check(other, query.value(other)));
     }
 
@@ -72,12 +74,25 @@ final class IndexWalk {
     private IndexWalk(JdbcClient jdbc, AuditQuery query, List<String> runs, AuditCategory category) {
         this.jdbc = jdbc;
         this.category = category;
+        this.source = "audit_event";
         this.order = "happened_at desc, no desc";
         where("run_id in (%s)".formatted(String.join(", ", Collections.nCopies(runs.size(), "?"))), runs.toArray());
         check("category", category.value());
-        query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
-        query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
+        checkPeriod(query);
         filters(query).forEach(filter -> check(filter, query.value(filter)));
+    }
+
+    /** Reads the decisions that have affected the query's host, and sorts them. */
+    private IndexWalk(JdbcClient jdbc, AuditQuery query) {
+        this.jdbc = jdbc;
+        this.category = AuditCategory.DECISIONS;
+        // an outer join makes H2 begin with the host
+        this.source = "(%s) hosts left join audit_event on no = event_no".formatted(HostIndex.DECISIONS_OF_HOST);
+        this.order = "happened_at desc, no desc";
+        values.addAll(List.of(query.value("node"), query.value("node")));
+        check("category", category.value());
+        checkPeriod(query);
+        filters(query).filter(filter -> !filter.equals("node")).forEach(filter -> check(filter, query.value(filter)));
     }
 
     /** Returns the walks that together find all matches, in every category. */
@@ -96,10 +111,15 @@ final class IndexWalk {
             walk.checkWords(query, runs);
             walks.add(walk);
         }
+        if (query.has("node") && !runs.few().isEmpty()) {
+            IndexWalk decisions = new IndexWalk(jdbc, query);
+            decisions.checkWords(query, runs);
+            walks.add(decisions);
+        }
         return walks;
     }
 
-    /** Returns the walks over the entries that match all filters but the text. They read only indexes. */
+    /** Returns the walks over the entries that match all filters but the text. */
     static List<IndexWalk> overCandidates(JdbcClient jdbc, AuditQuery query) {
         String filter = filters(query).findFirst().orElse("");
         List<IndexWalk> walks = new ArrayList<>();
@@ -107,6 +127,9 @@ final class IndexWalk {
             for (AuditCategory category : AuditCategory.values()) {
                 walks.add(new IndexWalk(jdbc, query, filter, column, category));
             }
+        }
+        if (query.has("node")) {
+            walks.add(new IndexWalk(jdbc, query));
         }
         return walks;
     }
@@ -124,6 +147,11 @@ final class IndexWalk {
         } else {
             where(filter + " || '' = ?", value);
         }
+    }
+
+    private void checkPeriod(AuditQuery query) {
+        query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
+        query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
     }
 
     private void checkWords(AuditQuery query, RunsByReason runs) {
@@ -163,8 +191,8 @@ final class IndexWalk {
             });
             // only a batch that starts at the newest entry is counted
             int size = (last == null ? AuditSearch.MAX_COUNTED : AuditSearch.PAGE) + 1;
-            batch.addAll(jdbc.sql("select happened_at, no from audit_event where %s order by %s limit %s"
-                            .formatted(String.join(" and ", all), order, size))
+            batch.addAll(jdbc.sql("select happened_at, no from %s where %s order by %s limit %s"
+                            .formatted(source, String.join(" and ", all), order, size))
                     .params(parameters)
                     .query(Position.OF_ROW)
                     .list());

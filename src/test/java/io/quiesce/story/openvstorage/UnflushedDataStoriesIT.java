@@ -71,6 +71,8 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         failure.answer("retry");
         run.endsAt("End_EnvironmentIsOff");
         assertThat(hosts.writes.isUnflushed("ovs-e1")).isFalse();
+        assertThat(run.loggedResults())
+                .endsWith("Second flush: 4 of 5 volumes flushed", "Second flush: 5 of 5 volumes flushed");
     }
 
     @Test
@@ -102,6 +104,8 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         assertThat(cautions.of(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
         assertThat(cautions.of(down.id())).noneMatch(Caution::stillHolds);
         assertThat(hosts.snapshotsLeft()).isEmpty();
+        assertThat(run.loggedResults()).containsExactly(
+                "Flush after restart: 0 of 1 volume flushed", "Flush after restart: 1 of 1 volume flushed");
         assertThat(checkNow().service()).isEqualTo(ClusterState.Service.SERVES_DATA);
     }
 }

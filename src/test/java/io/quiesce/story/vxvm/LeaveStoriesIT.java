@@ -392,6 +392,21 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         assertLeftCleanlyAndAskedOnce(run);
     }
 
+    @Test
+    void aCleanLeaveKeepsItsProof() {
+        StoryRun run = planned(LEAVE).approve();
+        run.endsAt(LEFT_CLEANLY);
+
+        assertThat(run.evidence(false)).isEmpty();
+        assertThat(run.evidence(true)).contains(
+                "vb-2 datadg/journal: Closed",
+                "vb-2 Membership: out of the cluster; reason: user initiated stop",
+                "vb-1 Membership: vb-2 has left; members: vb-1",
+                "vb-1 Resynchronisation: none",
+                "vb-1 Recovered blocks in datadg: 0 before, 0 after");
+        assertThat(run.loggedResults()).hasSize(2).endsWith("Leave: vb-2 left cleanly");
+    }
+
     // Left, but not cleanly
 
     @Test
@@ -417,13 +432,17 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
         run.endsAt(LEFT_NOT_CLEANLY);
         assertThat(run.lastSample("recovery")).isEqualTo("[]");
+        assertThat(run.evidence(false)).anyMatch(row -> row.startsWith("vb-1 Resynchronisation") && row.contains(JOURNAL));
     }
 
     @Test
     void aResynchronisationIsNoticedEvenAfterItsEnd() {
         hosts.fault("vb-1", Fault.BRIEF_RESYNC);
+        StoryRun run = planned(LEAVE).approve();
 
-        planned(LEAVE).approve().endsAt(LEFT_NOT_CLEANLY);
+        run.endsAt(LEFT_NOT_CLEANLY);
+        assertThat(run.evidence(false)).anyMatch(row -> row.startsWith("vb-1 Recovered blocks in datadg"));
+        assertThat(run.loggedResults()).endsWith("Leave: vb-2 left, but not cleanly");
     }
 
     @Test
@@ -436,6 +455,8 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         failure.answer("skip");
 
         run.endsAt(LEFT_NOT_CLEANLY);
+        assertThat(run.evidence(false)).anyMatch(row -> row.startsWith("vb-1 Membership: vb-2 has not left"));
+        assertThat(run.loggedResults()).endsWith("Leave: the leave of vb-2 is not verified");
         assertThat(hosts.changes("leave")).containsExactly("vb-2");
     }
 

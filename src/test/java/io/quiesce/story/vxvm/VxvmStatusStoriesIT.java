@@ -6,6 +6,7 @@ import static io.quiesce.core.facts.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
@@ -13,6 +14,7 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +60,23 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
 
         hosts.cutPower("vb-2");
         assertThat(checkNow().service()).isEqualTo(SERVES_NO_DATA);
+    }
+
+    @Test
+    void aNodeHasNotLeftSinceTheTimeWhenItWasOnlyDrained() {
+        hosts.fault("vb-2", Fault.KERNEL_OPENER);
+        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2", "drainLimit", "PT1M")).approve();
+        leave.asks("Task_DecideLongDrain");
+        assertThat(cells(checkNow())).contains("vb-2: not restored");
+        time.pass(Duration.ofMinutes(2));
+
+        hosts.fix("vb-2", Fault.KERNEL_OPENER);
+        leave.endsAt("End_NodeHasLeftCleanly");
+
+        ClusterState state = after(leave);
+        CheckResult left = state.problems().get(0);
+        assertThat(state.since(left)).isEqualTo(state.checkedAt());
+        assertThat(leave.column("select phrase || '.' from open_change where root_id = ?")).contains(left.sentence());
     }
 
     @Test

@@ -176,6 +176,27 @@ class AuditSearchTest {
                 .containsExactly("of 3900", "of 665", "of 664", "of 0");
     }
 
+    @Test
+    void aHostFindsTheDecisionsOfItsRunsWithAnyOtherFilterAndInTheExport() {
+        record(31, event(AuditKind.RUN_STARTED, "olga", "start", "ovs", "").withRun("r").withComment("CHG-7"));
+        record(30, event(AuditKind.PLAN_APPROVED, "abe", "approval", "ovs", "").withRun("r"));
+        record(3, event(AuditKind.HOST_CHANGED, "olga", "change", "ovs", "e1").withRun("r"));
+        record(2, event(AuditKind.FORCED, "olga", "force", "ovs", "").withRun("r").asForced());
+        record(1, event(AuditKind.DECISION, "olga", "own", "ovs", "e1").withRun("r"));
+
+        assertThat(texts("node", "e1")).containsExactly("own", "force", "change", "approval");
+        assertThat(texts("node", "e2")).isEmpty();
+        assertThat(texts("node", "e1", "forced", "yes")).containsExactly("force");
+        assertThat(texts("node", "e1", "person", "abe", "cluster", "ovs")).containsExactly("approval");
+        assertThat(texts("node", "e1", "period", "day", "before", "5")).containsExactly("force", "change");
+        assertThat(exported(query("node", "e1", "kind", "decisions"))).containsExactly(5L, 4L, 2L);
+        assertThat(search.page(query("node", "e1")).tabs()).map(Tab::countText).startsWith("4", "3", "1");
+
+        fill(AuditSearch.RECENT + 1);
+        jdbc.sql("update audit_event set node = 'e1' where cluster = ''").update();
+        assertThat(texts("node", "e1", "text", "CHG-7 appr")).containsExactly("approval");
+    }
+
     private static AuditEvent event(AuditKind kind, String person, String text, String cluster, String node) {
         return AuditEvent.of(kind, person, text).withCluster(cluster).withNode(node);
     }

@@ -5,6 +5,7 @@ import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,13 +20,20 @@ public final class FlushProof {
 
     /** Returns what speaks against it, as the end of a sentence; empty if the data has arrived. */
     public static Optional<String> doubt(UnflushedWrites data, VolumeSample sample) {
-        Map<String, Volume> seen = sample.volumes().stream().collect(Collectors.toMap(Volume::key, volume -> volume));
-        return data.volumes().stream()
-                .flatMap(key -> doubt(data.node(), key, Optional.ofNullable(seen.get(key)), sample).stream())
-                .findFirst();
+        return doubts(data, sample).values().stream().findFirst();
     }
 
-    private static Optional<String> doubt(String node, String key, Optional<Volume> volume, VolumeSample sample) {
+    /** Returns the doubt about each volume that has one, in the order of the volumes. */
+    public static Map<String, String> doubts(UnflushedWrites data, VolumeSample sample) {
+        Map<String, Volume> seen = sample.volumes().stream().collect(Collectors.toMap(Volume::key, volume -> volume));
+        Map<String, String> doubts = new LinkedHashMap<>();
+        for (String key : data.volumes()) {
+            doubtAbout(data.node(), key, Optional.ofNullable(seen.get(key)), sample).ifPresent(why -> doubts.put(key, why));
+        }
+        return doubts;
+    }
+
+    private static Optional<String> doubtAbout(String node, String key, Optional<Volume> volume, VolumeSample sample) {
         if (volume.isEmpty()) {
             // a volume that a complete listing of its vPool lacks was deleted; a node may have lost a whole vPool
             boolean isListed = sample.notRead().isEmpty()

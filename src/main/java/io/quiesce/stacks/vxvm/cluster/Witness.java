@@ -22,7 +22,7 @@ public record Witness(String name, Member view) {
     }
 
     /** Explains why this node's view of the others cannot be trusted; empty if it can. */
-    Optional<String> reasonToDistrust() {
+    public Optional<String> reasonToDistrust() {
         Membership membership = view.membership();
         if (!membership.isMember()) {
             return Optional.of(name + " is " + membership.stateText());

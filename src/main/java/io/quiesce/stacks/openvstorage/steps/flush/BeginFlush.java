@@ -46,13 +46,13 @@ public final class BeginFlush implements Step {
                 .map(Decision::choice)
                 .orElse("");
         if (FlushValidity.hasOutdatedSnapshots(records.of(runId), lastAnswer)) {
-            Outcome removed = requests.run(context, name(), Volumes::end, ended -> Outcome.done());
+            Outcome removed = requests.end(context).unlessSilent(name(), ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(runId, record -> record.withFlushed(true));
-        return requests.run(context, name(), Volumes::begin, begun -> {
+        return requests.flush(context, Volumes::begin).unlessSilent(name(), begun -> {
             // a guest that has started since the stop writes after its snapshot, and may be gone again at the power-off
             if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
                     .running()

@@ -7,7 +7,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
-import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -35,7 +34,7 @@ public final class DeleteSnapshots implements Step {
             // the power-off would refuse as well, but from there no way leads back to the flush
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
-        return requests.run(context, name(), Volumes::end, ended -> {
+        return requests.end(context).unlessSilent(name(), ended -> {
             List<Volume> left = ended.unfinished();
             if (!left.isEmpty()) {
                 // another try may delete them

@@ -40,11 +40,13 @@ public final class FlushAfterRestart {
     private final Cautions cautions;
     private final Debts debts;
     private final Waits waits;
+    private final FlushResults results;
 
-    FlushAfterRestart(Cautions cautions, Debts debts, Waits waits) {
+    FlushAfterRestart(Cautions cautions, Debts debts, Waits waits, FlushResults results) {
         this.cautions = cautions;
         this.debts = debts;
         this.waits = waits;
+        this.results = results;
     }
 
     /**
@@ -62,6 +64,7 @@ public final class FlushAfterRestart {
                 DebtKind.SNAPSHOTS,
                 plan.toVerify().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
+        results.record(context, FlushKind.AFTER_RESTART, FlushPoll.ofRestart(LeftoverNames.snapshot(context.runId()), plan.toVerify(), sample));
         List<String> uploading = context.waited().compareTo(TIMEOUT) >= 0
                 ? List.of()
                 : plan.toVerify().stream()
@@ -72,6 +75,7 @@ public final class FlushAfterRestart {
         if (!uploading.isEmpty()) {
             return Optional.empty();
         }
+        results.close(context, FlushKind.AFTER_RESTART);
         removeSnapshots(context, plan).forEach(context::note);
         Map<String, String> doubts = new TreeMap<>();
         for (UnflushedWrites data : plan.toVerify()) {

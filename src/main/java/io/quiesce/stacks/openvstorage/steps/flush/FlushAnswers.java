@@ -4,6 +4,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The combined answers of all nodes to one request, and what they mean for the first and the second flush. Pure.
@@ -30,6 +32,12 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
     /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
     Optional<Failure> silence(String step) {
         return PlannedFlush.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
+    }
+
+    /** @param then gives the outcome of the step, unless a node or a vPool was silent */
+    Outcome unlessSilent(String step, Function<FlushAnswers, Outcome> then) {
+        Optional<Failure> silence = silence(step);
+        return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(this);
     }
 
     /** Returns the volumes for which the request has not had its effect. */
@@ -50,6 +58,11 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
                         .allMatch(leftOut::contains)
                 && sample.unflushedVolumes(excused).stream()
                         .allMatch(volume -> volume.state().stuck());
+    }
+
+    /** A volume of other nodes does not go down with the asked ones. But an owner that hangs does not claim its own. */
+    static boolean goesDown(Volume volume, Map<String, String> planned) {
+        return volume.state().local() || (volume.state() != VolumeState.UNOWNED && planned.containsKey(volume.key()));
     }
 
     /**
@@ -75,9 +88,7 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
         planned.values().removeAll(excused);
         List<Volume> left = answers.unfinished().stream()
                 .filter(volume -> !excused.contains(volume.vpool()))
-                // a volume of other nodes does not go down with these. But an owner that hangs does not claim its own
-                .filter(volume -> volume.state().local()
-                        || (volume.state() != VolumeState.UNOWNED && planned.containsKey(volume.key())))
+                .filter(volume -> goesDown(volume, planned))
                 .toList();
         return answers.silence(step)
                 .or(() -> left.isEmpty()

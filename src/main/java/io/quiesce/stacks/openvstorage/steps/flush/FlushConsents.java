@@ -35,16 +35,20 @@ public final class FlushConsents {
         if (samples.isEmpty()) {
             return FlushConsent.NONE;
         }
-        Set<String> covered = decisions.objects(
-                runId,
-                decision -> decision.isConfirmed(Decision.PROCEED)
-                        && decision.step().equals(Step.beanOf(SampleFlush.class)));
         // an earlier release stored no list beside its samples
         Stream<String> unflushed = lists.latest(runId, SampleFlush.DRAIN)
                 .map(list -> list.objects().stream().map(ListedObject::key))
                 .orElseGet(() ->
                         drains.read(samples.get(samples.size() - 1)).stream().map(row -> row.what()));
-        return new FlushConsent(covered, unflushed.collect(Collectors.toSet()));
+        return new FlushConsent(findForced(runId), unflushed.collect(Collectors.toSet()));
+    }
+
+    /** Returns the volumes and vPools that two people agreed to leave unflushed. */
+    Set<String> findForced(String runId) {
+        return decisions.objects(
+                runId,
+                decision -> decision.isConfirmed(Decision.PROCEED)
+                        && decision.step().equals(Step.beanOf(SampleFlush.class)));
     }
 
     /** Whether people have just cut the flush short, although it has volumes left that they were not asked about. */

@@ -62,8 +62,9 @@ final class FlushEarly implements Step {
         if (flush == null || flush.isOutdated(running, context.now())) {
             flush = begin(context, flush == null ? 1 : flush.number() + 1, running);
         }
-        requests.ask(
+        requests.flush(
                 context,
+                FlushKind.EARLY,
                 Volumes::snapshotAndPoll,
                 LeftoverNames.earlySnapshot(runId, flush.number()),
                 flush.idle()::contains);

@@ -2,12 +2,11 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
@@ -20,12 +19,11 @@ import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunParticipants;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,11 +40,15 @@ final class FlushRequests {
     private final Participants participants;
     private final ShutdownRecords records;
     private final AbsentOwners absentOwners;
+    private final FlushResults results;
+    private final FlushConsents consents;
 
-    FlushRequests(Participants participants, ShutdownRecords records, AbsentOwners absentOwners) {
+    FlushRequests(Participants participants, ShutdownRecords records, AbsentOwners absentOwners, FlushResults results, FlushConsents consents) {
         this.participants = participants;
         this.records = records;
         this.absentOwners = absentOwners;
+        this.results = results;
+        this.consents = consents;
     }
 
     /** The method of {@link Volumes} to call for each node. */
@@ -54,13 +56,45 @@ final class FlushRequests {
         Reading<VolumeReport> ask(Volumes volumes, Target target, List<VPoolAccess> pools, String snapshot);
     }
 
-    FlushAnswers ask(StepContext context, FlushRequest request) {
-        boolean hasWriters = records.of(context.runId()).secondFlush() == SecondFlushState.DUE;
-        return ask(context, request, LeftoverNames.snapshot(context.runId()), volume -> !hasWriters);
+    /** Makes or polls the snapshots of the first flush. */
+    FlushAnswers flush(StepContext context, FlushRequest request) {
+        return flush(context, FlushKind.FIRST, request, LeftoverNames.snapshot(context.runId()), idleVolumes(context));
     }
 
     /** @param isIdle accepts the volumes that are flushed once this snapshot has arrived */
-    FlushAnswers ask(StepContext context, FlushRequest request, String snapshot, Predicate<String> isIdle) {
+    FlushAnswers flush(
+            StepContext context, FlushKind kind, FlushRequest request, String snapshot, Predicate<String> isIdle) {
+        FlushAnswers answers = ask(context, request, snapshot, isIdle);
+        FlushProgress progress = records.of(context.runId()).progress();
+        Map<String, String> owners = progress.lastOwners(answers.plan());
+        // the owners include those of templates, which count as in the backend and get no row
+        Set<String> unseen = FlushPoll.findUnlisted(owners, answers.sample());
+        unseen.removeAll(progress.inBackend());
+        unseen.addAll(FlushPoll.findUnlisted(answers.plan().owners(), answers.sample()));
+        unseen.addAll(progress.unverified().keySet());
+        progress.unverified().forEach(owners::putIfAbsent);
+        results.record(
+                context, kind, new FlushPoll(snapshot, answers.sample(), answers.plan().disks(), owners, unseen, isIdle));
+        return answers;
+    }
+
+    /** Closes the results of the flush, and deletes its snapshots. */
+    FlushAnswers end(StepContext context) {
+        String runId = context.runId();
+        Set<String> skipped = new HashSet<>(participants.in(runId).exemptFrom(RunPart.FLUSH));
+        skipped.addAll(context.approvedPlan(SurveyedShutdown.class).plan().leftOut());
+        results.markDecisions(context, consents.findForced(runId), skipped);
+        results.close(context, FlushKind.EARLY);
+        results.close(context, FlushKind.FIRST);
+        return ask(context, Volumes::end, LeftoverNames.snapshot(runId), idleVolumes(context));
+    }
+
+    private Predicate<String> idleVolumes(StepContext context) {
+        boolean hasWriters = records.of(context.runId()).secondFlush() == SecondFlushState.DUE;
+        return volume -> !hasWriters;
+    }
+
+    private FlushAnswers ask(StepContext context, FlushRequest request, String snapshot, Predicate<String> isIdle) {
         String runId = context.runId();
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         Volumes volumes = new Volumes(context.runner());
@@ -94,16 +128,5 @@ final class FlushRequests {
         records.changeProgress(context.runId(), progress -> progress.withUnverified(absent.unverified()));
         return sample.without(absent.keys())
                 .without(AbsentVolumes.ofLostNodes(sample, owners, run.absentFor(Absence.LOST)));
-    }
-
-    /**
-     * Asks all nodes and turns their combined answers into the outcome of the step.
-     *
-     * @param then not called if a node or vPool was silent
-     */
-    Outcome run(StepContext context, String step, FlushRequest request, Function<FlushAnswers, Outcome> then) {
-        FlushAnswers answers = ask(context, request);
-        Optional<Failure> silence = answers.silence(step);
-        return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(answers);
     }
 }

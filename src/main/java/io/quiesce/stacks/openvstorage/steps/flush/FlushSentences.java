@@ -92,8 +92,8 @@ final class FlushSentences {
     /** Words the state for the operator who waits for the flush. */
     static String stateText(VolumeState state) {
         return switch (state) {
-            case BEGUN, PENDING -> "on its way to the backend";
-            case RETRY -> "waits for an earlier snapshot";
+            case BEGUN, PENDING -> "upload pending";
+            case RETRY -> "waiting for an earlier snapshot";
             case PRESENT, MISSING -> "no snapshot yet";
             default -> state.word();
         };

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -36,18 +38,22 @@ public final class SampleFlush implements Step {
 
     private final FlushRequests requests;
     private final Drains drains;
+    private final ObjectLists lists;
 
-    SampleFlush(FlushRequests requests, Drains drains) {
+    SampleFlush(FlushRequests requests, Drains drains, ObjectLists lists) {
         this.requests = requests;
         this.drains = drains;
+        this.lists = lists;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        FlushAnswers answers = requests.ask(context, Volumes::snapshotAndPoll);
+        FlushAnswers answers = requests.flush(context, Volumes::snapshotAndPoll);
         Set<String> excused =
                 answers.excused(OpenVStorage.storageNodes(context.cluster()).size());
-        List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), excused);
+        List<DrainRow> rows = UploadProgress.addTo(
+                PlannedFlush.rows(answers.plan(), answers.sample(), excused),
+                previousRows(context), answers.plan().disks(), context.now());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
             return drains.sampled(
@@ -57,5 +63,12 @@ public final class SampleFlush implements Step {
         drains.keep(context, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), excused);
         return Outcome.disturbed(silence.get().adding(others));
+    }
+
+    private List<DrainRow> previousRows(StepContext context) {
+        return lists.latest(context.runId(), DRAIN).stream()
+                .flatMap(list -> list.objects().stream())
+                .map(object -> Json.read("a row of the flush", object.row(), DrainRow.class))
+                .toList();
     }
 }

@@ -13,12 +13,15 @@ import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
+import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
+import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Flushes once more, within the rounds of a step that is about to take nodes down. */
@@ -26,9 +29,11 @@ import org.springframework.stereotype.Component;
 public final class SecondFlush {
 
     private final ShutdownRecords records;
+    private final FlushResults results;
 
-    SecondFlush(ShutdownRecords records) {
+    SecondFlush(ShutdownRecords records, FlushResults results) {
         this.records = records;
+        this.results = results;
     }
 
     /**
@@ -39,14 +44,33 @@ public final class SecondFlush {
      */
     public Optional<Failure> advance(StepContext context, String step, ShutdownPlan plan, Set<String> excused) {
         records.change(context.runId(), record -> record.withFlushed(true));
+        Map<Target, Reading<VolumeReport>> reports = ask(context, plan, excused, Volumes::snapshotAndPoll);
+        recordResult(context, plan, excused, Flush.sample(reports));
         return FlushAnswers.judgeSecondFlush(
                         step,
                         plan,
                         excused,
-                        ask(context, plan, excused, Volumes::snapshotAndPoll),
+                        reports,
                         FLUSH_UNFINISHED,
                         "Writes since the first flush are not in the backend yet: %s.")
                 .or(() -> deleteSnapshots(context, step, plan, excused));
+    }
+
+    private void recordResult(StepContext context, ShutdownPlan plan, Set<String> excused, VolumeSample sample) {
+        Map<String, String> owners = plan.owners();
+        owners.values().removeAll(excused);
+        Set<String> elsewhere = sample.volumes().stream()
+                .filter(volume -> !FlushAnswers.goesDown(volume, owners))
+                .map(Volume::key)
+                .collect(Collectors.toSet());
+        FlushPoll poll = new FlushPoll(
+                LeftoverNames.snapshot(context.runId()),
+                sample.without(elsewhere),
+                plan.disks(),
+                owners,
+                FlushPoll.findUnlisted(owners, sample),
+                any -> true);
+        results.record(context, FlushKind.SECOND, poll);
     }
 
     /** Returns why snapshots may be left; empty if none is. */
@@ -62,6 +86,7 @@ public final class SecondFlush {
                 SNAPSHOTS_LEFT,
                 "The snapshot of this run could not be deleted: %s.");
         if (left.isEmpty()) {
+            results.close(context, FlushKind.SECOND);
             records.change(context.runId(), record -> record.withFlushed(false));
         }
         return left;

@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -32,10 +33,12 @@ final class ProveVolumesClosed implements Step {
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
     private final NodeRounds rounds;
+    private final StepResults results;
 
-    ProveVolumesClosed(NodeRounds rounds) {
+    ProveVolumesClosed(NodeRounds rounds, StepResults results) {
 
         this.rounds = rounds;
+        this.results = results;
     }
 
     @Override
@@ -47,11 +50,18 @@ final class ProveVolumesClosed implements Step {
             return round.unanswered(silent);
         }
         Openness openness = look.orElseThrow();
+        Outcome outcome = Outcome.done();
         if (openness.allClosed()) {
             round.note(VxvmStepSentences.allClosed(plan.node(), openness));
-            return Outcome.done();
+        } else {
+            outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
         }
-        return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
+        boolean mayLeave = outcome instanceof Outcome.Done;
+        results.save(context.origin(), ClosedVolumesTable.from(plan.node(), openness, mayLeave, context.now()));
+        if (mayLeave) {
+            results.close(context.origin(), ClosedVolumesTable.KIND);
+        }
+        return outcome;
     }
 
     private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {

@@ -5,6 +5,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Caution;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Sample;
@@ -63,13 +64,15 @@ final class VerifyLeave implements Step {
     private final VxvmSettings settings;
     private final Drains drains;
     private final Cautions cautions;
+    private final StepResults results;
 
-    VerifyLeave(LeaveRecords records, NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions) {
+    VerifyLeave(LeaveRecords records, NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions, StepResults results) {
         this.records = records;
         this.rounds = rounds;
         this.settings = settings;
         this.drains = drains;
         this.cautions = cautions;
+        this.results = results;
     }
 
     @Override
@@ -85,18 +88,20 @@ final class VerifyLeave implements Step {
         }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         LeaveVerdict verdict = LeaveProof.of(plan, member, survivors, () -> hasStayedUp(round));
+        LeaveTable table = new LeaveTable(plan, member, survivors, context.now());
+        results.save(context.origin(), table.unverified());
         Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
         if (cleanSince.isPresent()) {
             return Duration.between(cleanSince.get(), context.now()).compareTo(settings.settleFor()) < 0
                     ? Outcome.again(settings.settleFor())
-                    : finishByCounters(round, plan, member, survivors);
+                    : finishByCounters(round, plan, member, survivors, table);
         }
         boolean silent = member.asOptional().isEmpty();
         if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || NodeRounds.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
             Duration patience = settings.settleFor().multipliedBy(SILENCES);
             boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
-            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
+            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, table, false, unclean.why());
         }
         return round.ifUnreadable(member)
                 .or(() -> round.ifAnyUnreadable(survivors).filter(any -> verdict instanceof LeaveVerdict.LeaveUnproven))
@@ -131,24 +136,26 @@ final class VerifyLeave implements Step {
 
     /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
     private Outcome finishByCounters(
-            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
+            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors, LeaveTable table) {
         Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
         Set<String> grown = new TreeSet<>();
-        round.members()
-                .recoveredBlocks(plan.cluster(), before.keySet())
-                .forEach((name, blocks) -> grown.addAll(
+        Map<String, Map<String, Long>> after = round.members().recoveredBlocks(plan.cluster(), before.keySet());
+        table.addCounters(before, after);
+        after.forEach((name, blocks) -> grown.addAll(
                         RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
                 ? VxvmStepSentences.agreementClause(survivors)
                 : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
-        return finish(round, member, grown.isEmpty(), evidence);
+        return finish(round, member, table, grown.isEmpty(), evidence);
     }
 
-    private Outcome finish(NodeRound round, Reading<Member> look, boolean cleanly, String evidence) {
+    private Outcome finish(NodeRound round, Reading<Member> look, LeaveTable table, boolean cleanly, String evidence) {
         Optional<Member> member = look.asOptional();
         if (member.isPresent()) {
             stopLeaveCommand(round);
         }
+        results.save(round.context().origin(), table.verified(cleanly));
+        results.close(round.context().origin(), LeaveTable.KIND);
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
         boolean closesPorts =

@@ -83,7 +83,7 @@ class PlannedFlushTest {
         assertThat(PlannedFlush.rows(PLAN, sample, Set.of()))
                 .extracting(DrainRow::what, DrainRow::node, DrainRow::state)
                 .containsExactly(
-                        tuple("vp1/b", "e1", "on its way to the backend"),
+                        tuple("vp1/b", "e1", "upload pending"),
                         tuple("vp1/c", "e2", "not known: its node does not answer"),
                         tuple("vp1/d", "e2", "not known: its node does not answer"));
         assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
@@ -110,10 +110,10 @@ class PlannedFlushTest {
                         DrainRow.ofDisk(
                                 "vp1/a",
                                 "e1",
-                                "on its way to the backend",
+                                "upload pending",
                                 "root.raw of web01",
                                 OptionalLong.of(700 << 20)),
-                        DrainRow.ofDisk("vp1/b", "e1", "on its way to the backend", "", OptionalLong.empty()));
+                        DrainRow.ofDisk("vp1/b", "e1", "upload pending", "", OptionalLong.empty()));
     }
 
     @Test

@@ -1,0 +1,95 @@
+package io.quiesce.record.audit;
+
+import io.quiesce.core.basics.Json;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Links decisions to the hosts that they have affected. An event itself names at most one host. Thread-safe. */
+public final class HostIndex {
+
+    /** Selects {@code event_no} of the decisions that have affected a host. Both parameters are that host. */
+    public static final String DECISIONS_OF_HOST =
+            """
+            select event_no from audit_decision_host where node = ?
+            union
+            select d.event_no from audit_run_host r
+            left join audit_decision_host d on d.node = '' and d.run_id = r.run_id where r.node = ?""";
+
+    private final JdbcClient jdbc;
+
+    HostIndex(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Indexes a stored event, in the caller's transaction. */
+    void add(AuditEntry event) {
+        if (event.is(AuditKind.HOST_CHANGED) || event.is(AuditKind.HOST_POLLED)) {
+            addChange(event.runId(), event.node());
+        } else if (event.category().equals(AuditCategory.DECISIONS.value()) && !event.runId().isEmpty()) {
+            addDecision(event);
+        }
+    }
+
+    /** Notes that a run has changed a host, and so has the series or site that started the run. */
+    void addChange(String runId, String node) {
+        String known = "select count(*) from audit_run_host where run_id = ? and node = ?";
+        if (runId.isEmpty() || jdbc.sql(known).params(runId, node).query(Long.class).single() > 0) {
+            return;
+        }
+        jdbc.sql("insert into audit_run_host (run_id, node) values (?, ?)").params(runId, node).update();
+        findStart(runId).ifPresent(start -> addChange(start.detail("parent"), node));
+    }
+
+    private void addDecision(AuditEntry decision) {
+        AuditEntry start = findStart(decision.runId()).orElse(decision);
+        String sql = "select node from seen_node where cluster = ? union select node from audit_run_host where run_id = ?";
+        // the run of a site also changes the hosts of other clusters
+        String runId = decision.cluster().equals(start.cluster()) ? decision.runId() : "";
+        Set<String> known = jdbc.sql(sql).params(decision.cluster(), runId).query(String.class).set();
+        DecisionHosts hosts = DecisionHosts.of(decision, start, findForcedObjects(decision), known);
+        hosts.named().forEach(node -> link(decision, node));
+        if (hosts.coversRun()) {
+            link(decision, "");
+        }
+    }
+
+    private void link(AuditEntry decision, String node) {
+        jdbc.sql("insert into audit_decision_host (node, run_id, event_no) values (?, ?, ?)")
+                .params(node, decision.runId(), decision.no())
+                .update();
+    }
+
+    private Optional<AuditEntry> findStart(String runId) {
+        return new AuditRows(jdbc).findStart(runId);
+    }
+
+    /** The event names only the first few objects with their nodes, but the run's record has the whole request. */
+    private List<String> findForcedObjects(AuditEntry event) {
+        if (Stream.of(AuditKind.FORCE_REQUESTED, AuditKind.FORCED, AuditKind.FORCE_REFUSED).noneMatch(event::is)) {
+            return List.of();
+        }
+        String sql =
+                """
+                select decided_at, force_request from decision
+                where root_id = ? and force_request is not null and decided_at <= ? order by no desc""";
+        String requestedAt = event.detail("requestedAt");
+        List<String> objects = new ArrayList<>();
+        // the time of a decision is rounded, and that of an event is truncated
+        jdbc.sql(sql).params(event.runId(), event.at().plusMillis(1).atOffset(ZoneOffset.UTC))
+                .query(ForceRow.class).list().stream()
+                .filter(row -> requestedAt.isEmpty() || requestedAt.equals(row.decidedAt().toString()))
+                .findFirst()
+                .flatMap(row -> Json.parse(row.forceRequest()))
+                .ifPresent(request -> request.path("what").forEach(object ->
+                        objects.add(object.path("node").asText("") + " " + object.path("what").asText(""))));
+        return objects;
+    }
+
+    record ForceRow(Instant decidedAt, String forceRequest) {}
+}
