@@ -70,8 +70,8 @@ class InventoryRebootTest extends InventoryFolder {
         assertThat(RebootOption.refusal(patch, cluster, List.of("a"))).isEmpty();
         assertThat(RebootOption.refusal(patch, cluster, List.of())).isEmpty();
         assertThat(RebootOption.refusal(patch, cluster, List.of("a", "b")))
-                .hasValue("The variable 'patch' is true, but the inventory has no reboot.patch for b.");
+                .hasValue("Patch first (patch) is true, but the inventory has no reboot.patch for b.");
         assertThat(RebootOption.refusal(Map.of("onlyIfNeeded", "true"), cluster, List.of()))
-                .hasValue("The variable 'onlyIfNeeded' is true, but the inventory has no reboot.needed for plain.");
+                .hasValue("Reboot only if needed (onlyIfNeeded) is true, but the inventory has no reboot.needed for plain.");
     }
 }

@@ -74,7 +74,7 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(front)
                 .contains("href=\"/start/open-vstorage-restart?cluster=ovs-lab\"")
                 .contains(
-                        "Switches on the nodes that are off, and starts the virtual machines that Quiesce has stopped.");
+                        "Powers on the nodes that are off, and starts the virtual machines that Quiesce has stopped.");
         assertThat(front).doesNotContain("/start/sweep");
         assertThat(get("aude", "/").body()).doesNotContain("/start/", "/clusters/check");
     }

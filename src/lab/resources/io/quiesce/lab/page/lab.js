@@ -85,7 +85,7 @@ function volumeText(volume) {
     parts.push(Math.ceil(volume.pendingBytes / 1048576) + ' MiB in no snapshot');
   }
   if (volume.snapshots > 0) {
-    parts.push(volume.onTheWay > 0 ? volume.onTheWay + ' of ' + volume.snapshots + ' snapshots on the way' : volume.snapshots + ' snapshots in the backend');
+    parts.push(volume.onTheWay > 0 ? volume.onTheWay + ' of ' + volume.snapshots + ' snapshots uploading' : volume.snapshots + ' snapshots in the backend');
   }
   return parts.join(', ');
 }
@@ -123,7 +123,7 @@ function card(path, name, stack) {
   const facts = element('dl', {});
   const on = element('ul', {className: 'faults'});
   const box = element('section', {className: 'node'}, element('header', {}, lamp, title, power), facts,
-    on, element('details', {}, element('summary', {textContent: 'Switch a fault on'}), faultForm(path, stack)));
+    on, element('details', {}, element('summary', {textContent: 'Inject a fault'}), faultForm(path, stack)));
   let shown = '';
   power.addEventListener('click', () => act(path + '/power', 'POST', {power: power.value}));
   return {
@@ -153,7 +153,7 @@ function card(path, name, stack) {
         element('dd', {}, last ? element('span', {textContent:
           last.time.slice(11, 19) + ' UTC, ' + (last.exit === null ? 'no exit yet' : 'exit ' + last.exit)}) : 'nothing',
           ...(last ? [element('code', {textContent: last.command, tabIndex: 0})] : [])),
-        element('dt', {textContent: 'Sent in all'}),
+        element('dt', {textContent: 'Total sent'}),
         element('dd', {textContent: node.commands + (node.commands === 1 ? ' command' : ' commands')}));
       on.replaceChildren(...Object.entries(node.faults).map(([fault, parameters]) => {
         const off = element('button', {type: 'button', textContent: 'Switch off'});
@@ -170,7 +170,7 @@ async function look() {
     const path = '/lab/clusters/' + encodeURIComponent(name);
     const cluster = await ask(path);
     if (!cards.has(name)) {
-      const reset = element('button', {type: 'button', textContent: 'Reset', title: 'All nodes on, all volumes as at first, no faults, empty journals'});
+      const reset = element('button', {type: 'button', textContent: 'Reset', title: 'All nodes on, all volumes reset, no faults, empty journals'});
       reset.addEventListener('click', () => act(path + '/reset', 'POST'));
       const nodes = element('div', {className: 'nodes'});
       const sum = element('span', {className: 'sum'});

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-@Schema(description = "A question that waits for a person.")
+@Schema(description = "A question that is waiting for an answer.")
 public record Question(
         @Schema(description = "The run that asks: the requested one, or its child.") String run,
         @Schema(description = "The node or cluster of that child. Empty for the requested run.") String node,

@@ -27,7 +27,7 @@ public record RunDetail(
         @Schema(description = "What people must know before the next step.") List<String> warnings,
         @Schema(
                         description =
-                                "What Quiesce has changed on the cluster and not put back. Empty while the run is at work.")
+                                "What Quiesce has changed on the cluster and not put back. Empty while the run is active.")
                 List<OpenChange> openChanges,
         @Schema(description = "Ordered by their start.") List<Activity> activities,
         @Schema(description = "The wait that the run or its current child is in.") @Nullable Progress progress,

@@ -65,9 +65,9 @@ public final class DatabaseTrouble {
     private static String sentence(String reason, String file) {
         String where = file.isEmpty() ? "" : " (" + file + ")";
         return FULL.matcher(reason).find()
-                ? "The disk of the database is full: %s%s. Make room there. ".formatted(reason, where)
-                        + "Until then nothing is sent to any host; afterwards the runs go on by themselves."
+                ? "The database disk is full: %s%s. Free some space. ".formatted(reason, where)
+                        + "Until then nothing is sent to any host; afterwards runs resume automatically."
                 : "The database cannot be used: %s%s. ".formatted(reason, where)
-                        + "Until it can, nothing is sent to any host; afterwards the runs go on by themselves.";
+                        + "Until it can, nothing is sent to any host; afterwards runs resume automatically.";
     }
 }

@@ -62,7 +62,7 @@ final class EngineStartup {
         } else {
             // the engine that has taken the name also owns all rows under that name
             workers.giveUp();
-            String why = "Another engine was started under the name '%s' while this one was cut off."
+            String why = "Another engine was started under the name '%s' while this one was disconnected."
                     .formatted(settings.engine());
             events.publishEvent(new NameLost(why));
         }

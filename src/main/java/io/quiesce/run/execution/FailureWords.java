@@ -32,24 +32,24 @@ record FailureWords(String headline, String advice) {
     private static String retry(Failure failure) {
         return switch (Objects.toString(failure.code(), "")) {
             case "step.cannot-spare", "step.on-battery", "step.drain-failed" ->
-                "Quiesce checks again. If nothing is in the way, it goes on to take the node down.";
-            case "step.node-busy" -> "Quiesce checks again. If that has ended, it carries out this step and goes on.";
-            case "step.check-failed" -> "The check is repeated, and the run goes on if it passes.";
+                "Quiesce checks again. If nothing blocks it, it takes the node down.";
+            case "step.node-busy" -> "Quiesce checks again. If that has finished, it runs this step and continues.";
+            case "step.check-failed" -> "The check is repeated, and the run continues if it passes.";
             case "step.node-not-up", "step.boot-not-finished" ->
-                "Quiesce waits for the node again. It sends no second reboot.";
+                "Quiesce waits for the node again. It does not reboot it a second time.";
             case "step.node-not-down" -> "Quiesce checks again whether the node has gone down, and waits for that.";
             case "step.units-failed", "step.still-needs-reboot", "step.renamed" ->
-                "Quiesce checks the node again. It sends no second reboot.";
+                "Quiesce checks the node again. It does not reboot it a second time.";
             case "step.reboot-not-requested" -> "The reboot command is sent again.";
             case "step.other-machine" ->
-                "Quiesce checks again which machine answers, and goes on only if it is the right one.";
-            case "step.timed-out" -> "What still runs gets the same time again, and is not started a second time.";
+                "Quiesce checks again which host answers, and continues only if it is the right one.";
+            case "step.timed-out" -> "The timeout starts over. A command that is still running is not started a second time.";
             case "step.unexpected-reboot" ->
-                "You accept the reboot. Quiesce checks the state again, and goes on with the plan.";
+                "You accept the reboot. Quiesce checks the state again, and continues with the plan.";
             case "series.child-not-done", "series.child-not-started" ->
-                "A new run does the whole job there again, including any drain, and puts everything back."
-                        + " It repeats neither a successful patch nor a proved reboot.";
-            default -> "Quiesce checks the state, tries again what has failed, and goes on with the plan.";
+                "A new run does the whole job there again, including any drain, and restores everything. It repeats"
+                        + " neither a successful patch nor a verified reboot.";
+            default -> "Quiesce checks the state, retries what failed, and continues with the plan.";
         };
     }
 
@@ -64,12 +64,12 @@ record FailureWords(String headline, String advice) {
             case "step.cannot-spare" ->
                 new FailureWords(
                         "the cluster cannot spare " + who + " now",
-                        "Repair what is named here, then choose Retry. If that has to wait, choose Skip or Abandon.");
+                        "Fix the problem, then choose Retry. If that has to wait, choose Skip or Abandon.");
             case "step.drain-failed" ->
                 new FailureWords(
-                        "draining " + who + " has not worked",
+                        "draining " + who + " failed",
                         "Choose Skip to put " + who
-                                + " back into service without a reboot. Or repair what is named here, then choose Retry.");
+                                + " back into service without a reboot. Or fix the problem, then choose Retry.");
             case "step.on-battery" ->
                 new FailureWords(
                         "the power has failed, so " + who + " is not taken down",
@@ -81,8 +81,8 @@ record FailureWords(String headline, String advice) {
             case "step.no-answer" ->
                 new FailureWords(
                         step + " gets no usable answer from " + who,
-                        "Repair what is named here, then choose Retry."
-                                + " If the connection has failed, check power, network and the SSH login.");
+                        "Fix the problem, then choose Retry. If the connection has failed, check power, network and"
+                                + " the SSH login.");
             case "step.read-only-run",
                     "step.plan-not-approved",
                     "step.plan-altered",
@@ -93,7 +93,7 @@ record FailureWords(String headline, String advice) {
                         "The step was refused. Choose Abandon, and start a new run to get a new plan.");
             case "step.invalid-input", "step.no-node-selected" ->
                 new FailureWords(
-                        step + " does not fit the inventory, or is drawn wrongly",
+                        step + " does not match the inventory, or is misconfigured",
                         "A running diagram cannot be changed. Choose Abandon, and pass this message to whoever edits the runbook.");
             case "vxvm.member-again" ->
                 new FailureWords(
@@ -105,43 +105,43 @@ record FailureWords(String headline, String advice) {
                         "No node goes down with unflushed volumes unless two people agree. Do what the message says, or choose Abandon.");
             case "step.connection-lost" ->
                 new FailureWords(
-                        "the connection to " + who + " broke during " + step,
+                        "the connection to " + who + " was lost during " + step,
                         "The command may have taken effect. Choose Retry when SSH works again: Quiesce checks the node first.");
             case "step.timed-out" ->
                 new FailureWords(
-                        step + " has not finished in time" + where,
-                        "See whether it is slow or hangs. Retry gives it the same time again.");
+                        step + " timed out" + where,
+                        "Check whether it is slow or hung. Retry restarts the timeout.");
             case "step.check-failed" ->
                 new FailureWords(
-                        "the check " + step + " does not pass" + where,
-                        "Repair what the check reports, then choose Retry.");
+                        "the check " + step + " failed" + where,
+                        "Fix what the check reports, then choose Retry.");
             case "step.node-busy" ->
                 new FailureWords(
                         "something on " + who + " must not be interrupted", "Let it finish, then choose Retry.");
             case "step.node-not-up", "step.boot-not-finished" ->
                 new FailureWords(
                         has + " not come up",
-                        "Look at the console and the BMC. Choose Retry when the boot has finished.");
+                        "Check the console and the BMC. Choose Retry when the boot has finished.");
             case "step.node-not-down" ->
                 new FailureWords(
-                        has + " not been seen to go down",
-                        "Look at the console and the BMC. If it hangs, finish it by hand. Then choose Retry.");
+                        who + " may still be up",
+                        "Check the console and the BMC. If it hangs, complete the shutdown or reboot manually. Then choose Retry.");
             case "step.node-not-switched-on", "step.bmc-login-refused" ->
                 new FailureWords(
                         "Quiesce cannot control the power of " + who,
                         "Repair the BMC or press the power button yourself, then choose Retry.");
             case "step.units-failed", "step.still-needs-reboot", "step.renamed" ->
                 new FailureWords(
-                        has + " rebooted, but not all is well",
-                        "Repair what is named here, then choose Retry. There is no second reboot.");
+                        has + " rebooted with problems",
+                        "Fix the problem, then choose Retry. There is no second reboot.");
             case "step.other-machine", "step.unexpected-reboot" ->
                 new FailureWords(
-                        who + " is not as the plan found it",
+                        who + " has changed since the plan was made",
                         "Find out who has worked on it. Usually choose Abandon, and make a new plan.");
             case "series.child-not-done", "series.child-not-started" ->
                 new FailureWords(
                         "the series has stopped at " + who,
-                        "Repair " + who + " before you go on. If you cannot do that now, choose Abandon.");
+                        "Repair " + who + " before you continue. If you cannot do that now, choose Abandon.");
             default ->
                 new FailureWords(
                         step + " has failed" + where,

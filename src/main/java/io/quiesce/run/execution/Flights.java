@@ -88,7 +88,7 @@ final class Flights {
         rows.lost(begun).forEach(this::cancel);
         int requeued = giveBack();
         if (requeued > 0) {
-            log.warn("{} steps that this engine left are done again", requeued);
+            log.warn("Resuming {} steps that this engine left unfinished", requeued);
         }
         if (presence.mayJudge()) {
             takeOver();
@@ -115,11 +115,11 @@ final class Flights {
     private void takeOver() {
         int taken = rows.takeOver(settings.takeOver());
         if (taken > 0) {
-            log.warn("{} steps of an engine that is gone are taken over", taken);
+            log.warn("Taking over {} steps from a stopped engine", taken);
         }
         int freed = jobLocks.takeOver();
         if (freed > 0) {
-            log.warn("{} jobs of an engine that is gone are free again", freed);
+            log.warn("Unlocked {} jobs of a stopped engine", freed);
         }
     }
 }

@@ -60,7 +60,7 @@ final class HostLeftovers {
         for (Target node : runner.endOvertaken(runs.stopsTried(item.runId()), everywhere)) {
             transcript.note(
                     item.runId(),
-                    "%s: what a step that was overtaken began there may go on; it could not be ended before %s."
+                    "%s: a command of an interrupted step may still be running; it could not be stopped before %s."
                             .formatted(node.node(), item.step()));
         }
     }

@@ -86,7 +86,7 @@ final class ScheduledTasks {
                 if (trouble.isPresent()) {
                     noteOutage(chore, trouble.get());
                 } else if (!e.toString().equals(lastLogged.getAndSet(e.toString()))) {
-                    log.warn("looking after the work failed and is tried again: {}", e.toString());
+                    log.warn("work queue maintenance failed and will be retried: {}", e.toString());
                 }
             }
         };
@@ -107,7 +107,7 @@ final class ScheduledTasks {
         if (since != null) {
             int freed = jobLocks.takeBack(since);
             lastTroubleAt = null;
-            log.warn("the database answers again; {} jobs that were held when it went away are free again", freed);
+            log.warn("the database answers again; unlocked {} jobs that were held during the outage", freed);
         }
     }
 }

@@ -56,7 +56,7 @@ final class StepEndings {
         boolean outage = DatabaseTrouble.of(problem).isPresent();
         if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
             String why = DatabaseTrouble.describe(problem);
-            log.warn("step {} of run {} is tried again: {}", item.step(), item.runId(), why);
+            log.warn("step {} of run {} will be retried: {}", item.step(), item.runId(), why);
             // an outage is not the step's fault: it uses up no try, so no person is asked
             return outage ? putOff(item, settings.heartbeat(), item.tries()) : backOff(item);
         }
@@ -70,7 +70,7 @@ final class StepEndings {
             // this work has no task in the diagram that could show an incident
             transcript.note(
                     item.runId(),
-                    "%s is broken and waits for a person (work %s): %s".formatted(item.step(), item.id(), problem));
+                    "%s hit an internal error and needs attention (work %s): %s".formatted(item.step(), item.id(), problem));
         }
     }
 

@@ -93,7 +93,7 @@ final class Tokens {
         }
         Optional<String> execution = execution(item.instanceId(), waiting);
         if (execution.isEmpty()) {
-            log.info("step {} of run {} ended after it was overtaken", item.step(), item.runId());
+            log.info("step {} of run {} ended after it was superseded", item.step(), item.runId());
             return;
         }
         String outcome = item.outcome();

@@ -84,7 +84,7 @@ final class Workers implements SmartLifecycle {
             }
         } catch (RuntimeException e) {
             // the row is unchanged, and the next poll finds it again
-            log.warn("work {} was interrupted by the database and is tried again: {}", id, DatabaseTrouble.describe(e));
+            log.warn("work {} was interrupted by the database and will be retried: {}", id, DatabaseTrouble.describe(e));
         } finally {
             flights.remove(id);
             if (flight.isCancelled()) {
@@ -124,7 +124,7 @@ final class Workers implements SmartLifecycle {
         try {
             scheduledTasks.runOnce(Chore.POLL, this::poll);
         } catch (RejectedExecutionException closing) {
-            log.debug("this engine ends");
+            log.debug("this engine is stopping");
         }
     }
 
@@ -157,13 +157,13 @@ final class Workers implements SmartLifecycle {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("not all steps have noticed that this engine ends; another takes them over when it is silent");
+                log.warn("some steps were still running at shutdown; another engine takes them over when the heartbeat expires");
             }
             flights.giveBack();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            log.warn("the steps of this engine could not be given back: {}", e.toString());
+            log.warn("the steps of this engine could not be released: {}", e.toString());
         }
     }
 

@@ -161,7 +161,7 @@ public record BeforeAndAfter(
                         change.phrase(),
                         Verdict.lost,
                         change.phrase() + (change.node().isEmpty() ? "" : " on " + change.node()),
-                        "Put back what is still in effect.");
+                        "Undo the changes that are still in effect.");
     }
 
     private Compared compare(CheckResult now) {
@@ -178,7 +178,7 @@ public record BeforeAndAfter(
                 .formatted(
                         now.name(),
                         node.isEmpty() ? "" : " on " + node,
-                        verdict == Verdict.lost ? "has got worse" : "cannot tell",
+                        verdict == Verdict.lost ? "has got worse" : "is inconclusive",
                         detail);
         String state =
                 now.sentence() + (objects.isEmpty() ? "" : " New: %s.".formatted(Naming.firstFew(objects, MAX_NAMED)));

@@ -147,7 +147,7 @@ public final class CommandGate {
             String runId = context.runId();
             if (waitingRuns.of(runId).isPresent()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
-                        "This step would change a host, but the run is approved for a later time. The change was not sent. Draw the step after Recheck plan if old.");
+                        "This step would change a host, but the run is approved for a later time. The change was not sent. Move the step after Recheck plan if old.");
             }
             if (plans.approvers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
                 return;
@@ -158,8 +158,8 @@ public final class CommandGate {
                             .latest(runId, decision -> decision.is("approve"))
                             .isEmpty()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
-                        "This step would change a host, but the runbook has an approval and nobody has given it yet. "
-                                + "The change was not sent. Draw the step after the approval.");
+                        "This step would change a host, but the runbook has an approval and nobody has given it yet."
+                                + " The change was not sent. Move the step after the approval.");
             }
         }
 

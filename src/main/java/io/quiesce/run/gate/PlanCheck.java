@@ -214,7 +214,7 @@ public final class PlanCheck implements ApprovedPlans {
     }
 
     private static StepRefused noPlan() {
-        return GateRefusal.PLAN_NOT_APPROVED.because("This run has no plan that a person could have approved.");
+        return GateRefusal.PLAN_NOT_APPROVED.because("This run has no plan to approve.");
     }
 
     private static StepRefused notApproved() {
@@ -223,6 +223,6 @@ public final class PlanCheck implements ApprovedPlans {
 
     private static StepRefused notInPlan(String what) {
         return GateRefusal.NOT_IN_PLAN.because(
-                "The approved plan does not have what this step is about to do: %s. It was not sent.".formatted(what));
+                "The approved plan does not include this action: %s. It was not sent.".formatted(what));
     }
 }

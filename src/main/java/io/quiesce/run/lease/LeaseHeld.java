@@ -8,7 +8,7 @@ public final class LeaseHeld extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     LeaseHeld(Lease holder, String runbookName) {
-        this(holder, runbookName, "Wait for its end or abort it first.");
+        this(holder, runbookName, "Wait for it to finish, or abort it first.");
     }
 
     private LeaseHeld(Lease held, String name, String advice) {
@@ -21,8 +21,8 @@ public final class LeaseHeld extends RuntimeException {
         return new LeaseHeld(
                 holder,
                 runbookName,
-                "It is over, and something that it began may go on, so its effect is unknown: an administrator looks at the"
-                        + " cluster and gives it back on the page of that run.");
+                "That run has ended, but one of its commands may still be running, so its effect is unknown. An"
+                        + " administrator must check the cluster and release the lock on the run's page.");
     }
 
     static LeaseHeld notLent(String cluster, String parentId) {
@@ -31,7 +31,7 @@ public final class LeaseHeld extends RuntimeException {
     }
 
     LeaseHeld(String cluster) {
-        this(cluster, "was locked by another run at this very moment. Look at that run, and try again.");
+        this(cluster, "was just locked by another run. Check that run, and try again.");
     }
 
     private LeaseHeld(String cluster, String what) {

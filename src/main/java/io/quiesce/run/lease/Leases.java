@@ -267,7 +267,7 @@ public final class Leases {
             return false;
         }
         release(runId);
-        transcript.note(runId, person, "%s looked at the cluster and gave it back: %s".formatted(person, reason));
+        transcript.note(runId, person, "%s checked the cluster and released the lock: %s".formatted(person, reason));
         return true;
     }
 

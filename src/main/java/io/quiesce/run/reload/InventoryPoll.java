@@ -100,7 +100,7 @@ public final class InventoryPoll {
                     && DatabaseTrouble.of(failed).isEmpty()
                     && !failed.toString().equals(loggedFailure)) {
                 loggedFailure = failed.toString();
-                log.warn("following the inventory failed and is tried again", failed);
+                log.warn("reloading the inventory failed and will be retried", failed);
             }
             return false;
         }

@@ -124,7 +124,7 @@ public final class SeriesControl {
     private Optional<String> atWork(String runId, Function<Series, Optional<String>> request) {
         Optional<Series> series = store.of(runId).filter(its -> its.begunAt() != null && leases.runExists(runId));
         if (series.isEmpty()) {
-            return Optional.of("The run is not a series at work.");
+            return Optional.of("The run is not an active series.");
         }
         return transaction.execute(status -> request.apply(series.get()));
     }

@@ -6,8 +6,8 @@ public final class InputHelp {
     public static final String NODES =
             "Write all, node (the one chosen at the start), or roles and node names separated by commas.";
 
-    public static final String PLACEHOLDERS = "{{name}} stands for a value: a field of the start form, a fact of the "
-            + "inventory, or an answer that an earlier step has kept.";
+    public static final String PLACEHOLDERS = "{{name}} stands for a value: a field of the start form, a fact of the"
+            + " inventory, or output that an earlier step has saved.";
 
     public static final String COMMAND =
             "A command is one line for the node's shell, or a script and its arguments: scripts/db/stop.sh {{node}}. "

@@ -3,13 +3,13 @@ package io.quiesce.run.step;
 /** The type of a step's input. Diagrams store every type as text. */
 public enum InputKind {
     /** Any text that the input's pattern allows. An expression must match the pattern too. */
-    TEXT("", "is not of the form that it needs"),
+    TEXT("", "has the wrong format"),
     /** An ISO-8601 duration with whole numbers, such as {@code PT30M}. */
     DURATION(
             "P(?=[0-9T])([0-9]+D)?(T(?=[0-9])([0-9]+H)?([0-9]+M)?([0-9]+S)?)?",
             "is not an ISO-8601 duration such as PT30M"),
     /** One of a few words. */
-    CHOICE("", "is none of the choices"),
+    CHOICE("", "is not one of the choices"),
     /** The name of a variable that the step sets, as it stands in the diagram. */
     NAME("[A-Za-z][A-Za-z0-9_]{0,63}", "is not a name of letters, digits and '_' that begins with a letter"),
     /** A whole number from 0. */

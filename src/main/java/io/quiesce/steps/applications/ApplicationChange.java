@@ -36,8 +36,8 @@ public record ApplicationChange(
 
     /** What is done to the application. */
     public enum Verb {
-        HALT("halt", "could not be stopped", "still runs"),
-        START("start", "could not be started", "does not run");
+        HALT("halt", "could not be stopped", "is still running"),
+        START("start", "could not be started", "is not running");
 
         private final String noun;
         private final String refused;
@@ -142,7 +142,7 @@ public record ApplicationChange(
     private String notEnded(SentChange change) {
         String silence =
                 change.result() instanceof TimedOut ? "" : " (%s)".formatted(Reading.endingText(change.result()));
-        return "%s has not ended within %s and may go on%s; a retry waits for it again"
+        return "%s has not finished within %s and may still be running%s; a retry waits for it again"
                 .formatted(label(), Durations.text(timeout()), silence);
     }
 

@@ -31,12 +31,12 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component
 public final class HaltApplications implements Step {
 
     private static final String SKIPPING =
-            "What still runs on these nodes, also of the later applications, goes on using the storage.";
+            "Applications that still run on these nodes, including later ones in the order, keep using the storage.";
 
     private static final Duration SLOW = Duration.ofSeconds(30);
 
@@ -74,7 +74,7 @@ public final class HaltApplications implements Step {
             if (unfinished.isPresent() && isStuck(context, unfinished.get()) && hostByHost.appliesTo(context)) {
                 // the power-off stops what still runs, and keeps those hosts on until it has
                 context.note(
-                        "%s has not stopped everywhere. The power fails, so each host goes off once nothing runs there."
+                        "%s has not stopped everywhere. Because of the power failure, each host is shut down once nothing runs there."
                                 .formatted(application.name()));
                 break;
             }

@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component
 public final class StartApplications implements Step {
 

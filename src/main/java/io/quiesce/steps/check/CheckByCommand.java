@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run the check",
         internal = true,
-        text = "Runs the check that the call of its phase names.",
+        text = "Runs the check that is set on the call activity.",
         check = CommandInputs.OfAct.class,
         parts = CheckInputs.class,
         inputsOfCall = true)

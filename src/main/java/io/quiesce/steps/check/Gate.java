@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Decides whether a run may pass a check after its approval. Pure. */
 final class Gate {
 
-    static final String SKIPPING = "The run goes on although the check does not hold. Two people must agree to that.";
+    static final String SKIPPING = "The run continues although the check has failed. Two people must agree to that.";
 
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);

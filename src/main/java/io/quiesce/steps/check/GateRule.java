@@ -23,7 +23,7 @@ final class GateRule implements DecisionRule {
     public void decidedAlone(String runId, String choice, DecisionScope scope) {
         if (SharedSteps.isCheck(scope.step()) && !HARMLESS.contains(choice)) {
             throw RequestRefused.wrong(
-                    "Going on past a failed check needs two people, and this runbook does not ask a second one for '%s'. Retry or abandon."
+                    "Skipping a failed check needs two people, and this runbook does not ask a second one for '%s'. Retry or abandon."
                             .formatted(choice));
         }
     }

@@ -32,12 +32,12 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run series",
         internal = true,
-        text = "Starts the runs of the approved series, node by node or tier by tier. It fails at the first "
-                + "run that does not end well, and ends early for a pause. Reached again, it goes on.",
+        text = "Starts the runs of the approved series, node by node or tier by tier. It fails at the first run that"
+                + " does not succeed, and ends early for a pause. Reached again, it continues.",
         sets = {
             @Described.Sets(name = "seriesPaused", text = "true if a person must resume the series"),
             @Described.Sets(name = "allNodesDone", text = "true if no node is left"),
-            @Described.Sets(name = "seriesProgress", text = "how far the series has come, in words")
+            @Described.Sets(name = "seriesProgress", text = "the progress of the series, as text")
         },
         plan = true)
 @Component

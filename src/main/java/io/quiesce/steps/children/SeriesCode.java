@@ -10,7 +10,7 @@ public enum SeriesCode implements FindingCode {
     NESTED("A series cannot be the runbook of another series."),
     INVALID_NODES("The nodes of the series cannot be selected. {why}", "why"),
     NO_SUCH_CHECK("The order depends on the check '{check}', but no check of this name has run.", "check"),
-    NOT_OF_SERIES("This runbook does not take {nodes&}. It is for: {selector}.", "nodes", "selector"),
+    NOT_OF_SERIES("This runbook does not apply to {nodes&}. It is for: {selector}.", "nodes", "selector"),
     NO_BATCH(
             "{nodes&} {nodes|has|have} no single value for the fact '{fact}', which the batches need.",
             "nodes",
@@ -22,9 +22,9 @@ public enum SeriesCode implements FindingCode {
                     + " If that is not needed, reject the plan, and start a series with {nodes|it|them} under Leave out.",
             "nodes"),
     NOT_NEEDED("{nodes&} {nodes|needs|need} no reboot, and {nodes|stays as it is|stay as they are}.", "nodes"),
-    NOTHING_TO_DO("No node is left to take. The series changes nothing."),
+    NOTHING_TO_DO("No nodes remain. The series changes nothing."),
     TOO_LATE("No node may start after {time}, and that time has passed.", "time"),
-    NO_PLAN("The plan for this turn could not be made. {why}", "why");
+    NO_PLAN("The plan for this child run could not be made. {why}", "why");
 
     private final FindingTemplate template;
 

@@ -97,12 +97,12 @@ final class SeriesSentences {
                 : Failure.of(
                         SeriesFailureReason.CHILD_NOT_DONE,
                         step,
-                        "The run for %s is not done. %s%s".formatted(turn.name(), howItEnded, stillInEffect(open)));
+                        "The run for %s did not complete. %s%s".formatted(turn.name(), howItEnded, stillInEffect(open)));
         return failure.onNodes(turn.turn().nodes())
-                .skippedBy("%s stays as it is now, and the series goes on with the next %s."
+                .skippedBy("%s stays as it is now, and the series continues with the next %s."
                         .formatted(
                                 turn.name(),
-                                isCluster ? "tier all the same" : "node, if the cluster can spare that one too"));
+                                isCluster ? "tier anyway" : "node, if the cluster can spare that one too"));
     }
 
     private static String stillInEffect(List<OpenChange> open) {

@@ -10,12 +10,12 @@ public enum SiteCode implements FindingCode {
     STAYS_AS_IT_IS("The cluster stays as it is, because there is no runbook {runbook}.", "runbook"),
     OFF_ALREADY("The cluster is off already, and counts as done. If it is on at its turn, its own run asks."),
     PLANNED_LATE("The cluster is checked at its turn, and its own run needs an approval."),
-    LEFT_OUT("The cluster is left out. It stays as it is, whatever becomes of the others."),
+    LEFT_OUT("The cluster is left out. It stays as it is, whatever happens to the others."),
     NEEDS_FORM(
             "The start form of {runbook} has further fields. Leave the cluster out, and start that runbook yourself.",
             "runbook"),
-    NO_CLUSTER("No cluster of the site is left to take."),
-    NO_SITE("The runbook takes the clusters of a site, but {cluster} is no site.", "cluster"),
+    NO_CLUSTER("No clusters of the site remain."),
+    NO_SITE("The runbook needs a site, but {cluster} is not one.", "cluster"),
     CLIENTS_GO_FIRST("These clients go down with an earlier tier: {clients}.", "clients");
 
     private final FindingTemplate template;

@@ -71,7 +71,7 @@ final class SiteRound {
                         context,
                         turn,
                         "begin",
-                        "An earlier tier is not done, but the battery leaves no more time to wait.");
+                        "An earlier tier has not finished, but the battery leaves no more time to wait.");
             }
         }
     }

@@ -47,11 +47,11 @@ final class ApplicationResult {
             unread.forEach(
                     (host, why) -> report.node(host, application + " unknown").line(host + ": " + why));
             return report.advice("Check its running command in the inventory.")
-                    .as(WARNING, "Whether %s runs is unknown.".formatted(application));
+                    .as(WARNING, "The state of %s is unknown.".formatted(application));
         }
         if (stoppedOn.isEmpty()) {
             return report.advice("No run stopped it. Start it by hand.")
-                    .as(WARNING, "%s runs on no host that answers.".formatted(application));
+                    .as(WARNING, "%s is not running on any reachable host.".formatted(application));
         }
         stoppedOn.forEach(host -> report.node(host, application + " stopped"));
         return report.remedy(restart).advice("Start it.").as(WARNING, application + " is stopped.");

@@ -28,15 +28,16 @@ import org.springframework.stereotype.Component;
         name = "Check hosts",
         keywords = {"status", "state"},
         text =
-                "For a status runbook. Finds out which hosts answer, all at the same time. A silent host counts as "
-                        + "off only if its BMC says so, or if a run shut it down. Later checks do not wait for silent hosts. A host with a needed line is also asked whether it needs a reboot.",
+                "For a status runbook. Finds out which hosts answer, all at the same time. An unreachable host counts"
+                        + " as off only if its BMC says so, or if a run shut it down. Later checks do not wait for"
+                        + " unreachable hosts. A host with a needed line is also asked whether it needs a reboot.",
         parts = RestartRemedy.class,
         inputs = {
             @Described.Input(
                     name = "serving",
-                    label = "Hosts that serve data",
-                    text = "If all of these are off, the cluster serves no data: all, a role, or names and roles "
-                            + "separated by commas.",
+                    label = "Data hosts",
+                    text = "If all of these are off, the cluster is down: all, a role, or names and roles separated"
+                            + " by commas.",
                     kind = InputKind.NODES,
                     defaultValue = "all"),
             @Described.Input(
@@ -48,7 +49,7 @@ import org.springframework.stereotype.Component;
                     pattern = RestartRemedy.RUNBOOK,
                     message = RestartRemedy.NO_RUNBOOK)
         },
-        sets = @Described.Sets(name = "hostsAnswer", text = "true if at least one host that serves data answers"),
+        sets = @Described.Sets(name = "hostsAnswer", text = "true if at least one data host answers"),
         raisesStepFailed = false)
 @Component
 final class CheckHosts implements Step {

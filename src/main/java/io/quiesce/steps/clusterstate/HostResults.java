@@ -91,7 +91,7 @@ record HostResults(
     private CheckResult ofOff(List<String> off) {
         CheckReport report = new CheckReport(POWER, cluster)
                 .remedy(remedy(off))
-                .advice(Naming.verb(off.size(), "Switch it on.", "Switch them on."));
+                .advice(Naming.verb(off.size(), "Power it on.", "Power them on."));
         off.forEach(host -> report.node(host, "off"));
         return report.as(
                 off.containsAll(serving) ? CRITICAL : WARNING,

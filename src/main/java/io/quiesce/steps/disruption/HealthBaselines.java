@@ -30,7 +30,7 @@ final class HealthBaselines {
                 context.runId(), key(group), health.stream().map(Json::write).toList());
         health.stream()
                 .filter(result -> result.status() != CheckStatus.OK)
-                .forEach(result -> context.note("After the drain, only a worse health of %s than this stops the run: %s"
+                .forEach(result -> context.note("After the drain, the run stops only if the health of %s gets worse than this: %s"
                         .formatted(result.subject(), result.sentence())));
     }
 

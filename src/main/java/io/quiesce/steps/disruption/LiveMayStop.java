@@ -50,7 +50,7 @@ final class LiveMayStop implements MayStop {
     private static final String WAIT = "checks";
     private static final int MAX_NAMED = 5;
     private static final String RETRY_OVERRULES =
-            "Retry only once the power is back: a retry goes on even if nobody has reported that.";
+            "Retry only once the power is back: a retry continues even if nobody has reported that.";
 
     private final List<StackSupport> stacks;
     private final SpareChecks checks;
@@ -114,7 +114,7 @@ final class LiveMayStop implements MayStop {
         if (left.compareTo(Duration.ZERO) > 0
                 && isDrainBegun(context, outages, group)
                 && !battery.mustYield(context.runId())) {
-            waits.show(context, WAIT, List.of("The other hosts get time to notice the drain"));
+            waits.show(context, WAIT, List.of("Waiting for the other hosts to detect the drain"));
             return Optional.of(Outcome.again(Collections.min(List.of(left, MAX_PAUSE))));
         }
         return answer(context, step, going, true);

@@ -68,7 +68,7 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
 
     CheckResult allWell() {
         List<String> names = hosts.stream().map(HostState::node).sorted().toList();
-        return CheckResult.of(NAME, cluster, CheckStatus.OK, "Nothing is wrong with %s.".formatted(Naming.all(names)));
+        return CheckResult.of(NAME, cluster, CheckStatus.OK, "No problems found on %s.".formatted(Naming.all(names)));
     }
 
     List<String> silent() {

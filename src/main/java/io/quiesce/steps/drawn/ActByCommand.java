@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run the command",
         internal = true,
-        text = "Runs the command that the call of its phase names.",
+        text = "Runs the command that is set on the call activity.",
         check = CommandInputs.OfAct.class,
         inputsOfCall = true,
         inputs = {
@@ -81,7 +81,7 @@ import org.springframework.stereotype.Component;
                     name = "onFailure",
                     label = "If it ends otherwise",
                     group = "Outcome",
-                    text = "ask: a person decides how to go on. note: the run says so and goes on.",
+                    text = "ask: an operator decides how to continue. note: the run records it and continues.",
                     kind = InputKind.CHOICE,
                     choices = {ActByCommand.ASK, "note"},
                     defaultValue = ActByCommand.ASK),
@@ -115,7 +115,7 @@ import org.springframework.stereotype.Component;
                             + "/name/of/field: a field of the JSON document that it prints; a list has several values.",
                     kind = InputKind.TEXT,
                     pattern = AnswerForm.PATTERN,
-                    message = "is neither text, lines, code nor the way to a field such as /a/b",
+                    message = "is neither text, lines, code nor the path to a field such as /a/b",
                     defaultValue = AnswerForm.TEXT),
             @Described.Input(
                     name = "keepAs",

@@ -54,12 +54,12 @@ record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
         List<String> silences = new ArrayList<>();
         for (Map.Entry<Target, CommandResult> one : results.entrySet()) {
             if (one.getValue() instanceof Exited exited && exited.isAnswer()) {
-                String no = "'%s' says no (%s)".formatted(command.line(), Reading.endingText(exited));
+                String no = "'%s' failed (%s)".formatted(command.line(), Reading.endingText(exited));
                 return exited.ok() ? Optional.empty() : Optional.of(new FailedCheck(no, false));
             }
             silences.add(one.getKey().node() + ": " + Reading.endingText(one.getValue()));
         }
-        String why = "nobody could say whether '%s' holds (%s)".formatted(line, String.join("; ", silences));
+        String why = "the result of '%s' is unknown (%s)".formatted(line, String.join("; ", silences));
         return Optional.of(new FailedCheck(why, true));
     }
 }

@@ -178,7 +178,7 @@ public record CommandOrder(
 
     private String problem(CommandResult result) {
         return acts && result instanceof TimedOut
-                ? "it has not ended within %s, and may go on".formatted(Durations.text(within))
+                ? "it has not finished within %s, and may still be running".formatted(Durations.text(within))
                 : Reading.endingText(result);
     }
 

@@ -50,7 +50,7 @@ final class CommandOrderReader {
         Map<String, String> hooks = new HashMap<>();
         if (RebootSettings.isHook(line)) {
             if (!acts) {
-                throw refusal("'%s' is a change, and the step says that it changes nothing.".formatted(line));
+                throw refusal("'%s' is a change, but the step is marked read-only.".formatted(line));
             }
             scope.cluster()
                     .nodes()
@@ -110,13 +110,13 @@ final class CommandOrderReader {
             throw refusal("No command is given.");
         }
         if (line.length() > MAX_LINE) {
-            throw refusal("The command has %d characters, expected %d at the most.".formatted(line.length(), MAX_LINE));
+            throw refusal("The command has %d characters, expected at most %d.".formatted(line.length(), MAX_LINE));
         }
         if (line.contains("\n") || line.contains("\r")) {
             throw refusal("The command has several lines, expected one: '%s'.".formatted(line));
         }
         if (line.contains("${") || line.contains("#{")) {
-            throw refusal("The command holds '${' or '#{', which the engine would replace: '%s'.".formatted(line));
+            throw refusal("The command contains '${' or '#{', which the engine would replace: '%s'.".formatted(line));
         }
         return line.strip();
     }

@@ -39,8 +39,8 @@ import org.springframework.stereotype.Component;
 final class CommandTurns {
 
     private static final String LEFT_ALONE =
-            "The command was not sent to these nodes, nor to any other that still waited for it.";
-    private static final String NOT_SENT_TO_OTHERS = " It was not sent to the nodes whose turn had not come.";
+            "The command was not sent to these nodes, nor to any remaining node.";
+    private static final String NOT_SENT_TO_OTHERS = " It was not sent to the remaining nodes.";
 
     private final RunValues values;
     private final CommandRetries retries;
@@ -217,7 +217,7 @@ final class CommandTurns {
                 return failed(results.keySet(), order.failureOn(reason, unclear));
             }
             unclear.putAll(bad);
-            note("did not end as expected", unclear);
+            note("had an unexpected result", unclear);
             return endTurn(results.keySet(), answers);
         }
 
@@ -230,7 +230,7 @@ final class CommandTurns {
 
         private void note(String what, Map<Target, String> why) {
             why.forEach((target, text) -> context.note(
-                    "%s: '%s' %s, and the run goes on: %s".formatted(target.node(), order.line(), what, text)));
+                    "%s: '%s' %s, and the run continues: %s".formatted(target.node(), order.line(), what, text)));
         }
 
         /** Ends the turn of these nodes and moves on to the next turn, if there is one. */

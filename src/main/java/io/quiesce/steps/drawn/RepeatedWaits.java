@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 public final class RepeatedWaits {
 
     private static final String WAIT = "waits before the reboot";
-    private static final String SKIPPING = "These nodes are not rebooted. The run goes on.";
+    private static final String SKIPPING = "These nodes are not rebooted. The run continues.";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 

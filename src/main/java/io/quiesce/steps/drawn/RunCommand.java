@@ -81,7 +81,7 @@ import org.springframework.stereotype.Component;
                     label = "If it ends otherwise",
                     group = "Outcome",
                     text =
-                            "raise: the error StepFailed, with node, command and output. note: the run says so and goes on.",
+                            "raise: the error StepFailed, with node, command and output. note: the run records it and continues.",
                     kind = InputKind.CHOICE,
                     choices = {"raise", "note"},
                     defaultValue = "raise"),
@@ -129,7 +129,7 @@ import org.springframework.stereotype.Component;
                             + "values.",
                     kind = InputKind.TEXT,
                     pattern = AnswerForm.PATTERN,
-                    message = "is neither text, lines, code nor the way to a field such as /a/b",
+                    message = "is neither text, lines, code nor the path to a field such as /a/b",
                     defaultValue = AnswerForm.TEXT),
             @Described.Input(
                     name = "keepAs",

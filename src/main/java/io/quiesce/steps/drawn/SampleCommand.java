@@ -51,8 +51,7 @@ import org.springframework.stereotype.Component;
         name = "Poll with the command",
         internal = true,
         version = 2,
-        text = "Asks nodes how much is left to wait for, with the command that the call of the phase"
-                + " Wait until names.",
+        text = "Polls the nodes for outstanding work, with the command that is set on the call of Wait until.",
         check = CommandInputs.class,
         parts = Drains.class,
         inputs = {
@@ -99,7 +98,7 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     variable = true,
                     pattern = AwaitedCheck.FORM + "|" + AnswerForm.PATTERN,
-                    message = "is neither check, code, text, lines nor the way to a field such as /a/b",
+                    message = "is neither check, code, text, lines nor the path to a field such as /a/b",
                     defaultValue = "code",
                     ofCall = true),
             @Described.Input(
@@ -134,7 +133,7 @@ final class SampleCommand implements Step {
     /** Failures bear the name of the phase that an editor calls, not that of this step. */
     private static final String PHASE_NAME = "Wait until";
 
-    private static final String SKIPPING = "The run goes on without knowing whether anything is left to wait for.";
+    private static final String SKIPPING = "The run continues without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final int MAX_LINE_IN_NOTE = 200;
 
@@ -358,7 +357,7 @@ final class SampleCommand implements Step {
         }
 
         private void noteDoubts(int nodeCount) {
-            withErrorOutput.forEach((target, why) -> note(target, why + ". The run goes on", "Error output is"));
+            withErrorOutput.forEach((target, why) -> note(target, why + ". The run continues", "Error output is"));
             if (nodeCount > 1 && !context.inputs().containsKey("ask")) {
                 String why = "it is the only one of %d nodes whose answer counted".formatted(nodeCount);
                 left.keySet().forEach(target -> note(target, why, "Which of them are asked?"));

@@ -93,7 +93,7 @@ final class MakeFinalCheck implements Step {
         if (!result.problems().isEmpty() && mayWait) {
             if (context.round() == 0) {
                 context.note(
-                        "The cluster is not as before yet. The final check waits for up to %s (quiesce.final-check.timeout)."
+                        "The cluster has not fully recovered yet. The final check waits for up to %s (quiesce.final-check.timeout)."
                                 .formatted(Durations.text(settings.timeout())));
             }
             return Outcome.again(Collections.min(List.of(PAUSE, settings.timeout())));

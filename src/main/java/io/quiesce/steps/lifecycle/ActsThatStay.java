@@ -27,7 +27,7 @@ final class ActsThatStay {
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Nothing takes back what these steps have done: %s".formatted(steps));
+                : Optional.of("These steps are not rolled back: %s".formatted(steps));
     }
 
     /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */

@@ -47,12 +47,12 @@ final class CleanUpDeletedRun implements Step {
                 .findFirst();
         if (noWayBack.isPresent()) {
             leases.keepAsEffectUnknown(runId);
-            String kept = ": nothing was ended, and the cluster is kept until an administrator has looked at it.";
+            String kept = ": nothing was stopped, and the cluster stays locked until an administrator has checked it.";
             context.note(noWayBack.get() + kept);
             return Outcome.done();
         }
         if (context.round() == 0) {
-            context.note("Now its remote work is ended, and what it created is removed.");
+            context.note("Quiesce is stopping its remote commands and removing what it created.");
         }
         Outcome outcome = cleanUp.run(context);
         debts.over(runId);

@@ -28,7 +28,7 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
         switch (verdict) {
             case NOT_IN_INVENTORY -> addUnasked(stop);
             case PROVED_OFF -> done.add(stop.node() + ": is off, so nothing runs there");
-            case OFF_AS_ASKED -> done.add(stop.node() + ": went off, as this run had asked it to");
+            case OFF_AS_ASKED -> done.add(stop.node() + ": shut down, as this run requested");
             case GOING_OFF -> goingOff.add(stop.node());
             case ALL_ENDED -> done.add(stop.node() + ": 0 processes left");
             case MAY_REMAIN -> addLeft(stop, remainder(stop));
@@ -36,7 +36,7 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
     }
 
     private void addUnasked(ProcessStop stop) {
-        String why = "was not asked, because the inventory does not have it any more";
+        String why = "was not checked, because it is no longer in the inventory";
         if (stop.hasOpenAct()) {
             addLeft(stop, why + "; a command of this run may still be running there");
         } else {
@@ -54,6 +54,6 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
     private static String remainder(ProcessStop stop) {
         return stop.processCount()
                 .map(count -> count + " processes left")
-                .orElseGet(() -> "could not be asked what still runs there: " + Reading.endingText(stop.result()));
+                .orElseGet(() -> "could not be checked for running commands: " + Reading.endingText(stop.result()));
     }
 }

@@ -53,7 +53,7 @@ final class CleanUpRun implements Step {
         if (!active.isEmpty()) {
             if (context.round() == 0) {
                 active.forEach(child -> context.note(
-                        "The run %s on %s is aborted too, unless it is past its point of no return. It is waited for."
+                        "The run %s on %s is aborted too, unless it is past its point of no return. Waiting for it to end."
                                 .formatted(child.id(), child.cluster())));
             }
             return Outcome.again(Pauses.after(context.waited(), PAUSE, MAX_PAUSE));
@@ -71,7 +71,7 @@ final class CleanUpRun implements Step {
         if (!report.unknown().isEmpty()) {
             leases.keepAsEffectUnknown(runId);
             context.note(
-                    "What this run began on %s may go on: the cluster is kept until an administrator has looked at it."
+                    "Commands of this run on %s may still be running: the cluster stays locked until an administrator has checked it."
                             .formatted(String.join(", ", report.unknown())));
         }
         return Outcome.done();
@@ -86,7 +86,7 @@ final class CleanUpRun implements Step {
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
     private Outcome waitFor(List<String> goingOff, StepContext context) {
         if (context.round() == 0) {
-            context.note("This run has just asked %s to go off, which cannot be taken back: it is waited for."
+            context.note("This run has just sent a shutdown to %s, which cannot be cancelled. Waiting for it to complete."
                     .formatted(String.join(", ", goingOff)));
         }
         return Outcome.again(Pauses.after(context.waited(), PAUSE, MAX_PAUSE));

@@ -106,7 +106,7 @@ public final class KnownRunbooks implements Originals {
         if (known.isEmpty()) {
             String example = settings.keySet().iterator().next();
             throw RequestRefused.wrong(
-                    "The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
+                    "The runbook '%s' is not one of %s, and its id does not mark it as a copy of one, such as %s-…."
                             .formatted(runbook, String.join(", ", settings.keySet()), example));
         }
         Map<String, StartSetting> all = new TreeMap<>(ofSteps);

@@ -19,10 +19,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Notify people",
         keywords = {"notification", "mail", "webhook"},
-        text = "Sends a notification to groups, by mail or webhook, and goes on at once. It also "
-                + "names the cluster, the reason, the run and who started it. If a mail server is down,"
-                + " it is sent again later. A note of the run names a group without an address. The "
-                + "groups are also told how the run ends.",
+        text = "Sends a notification to groups, by mail or webhook, and continues at once. It also names the cluster,"
+                + " the reason, the run and who started it. If a mail server is down, it is sent again later. A note"
+                + " of the run names a group without an address. The groups are also told how the run ends.",
         inputs = {
             @Described.Input(
                     name = "groups",
@@ -45,7 +44,7 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     required = true,
                     pattern = "(?![\\s\\S]*[$#]\\{)[\\s\\S]{1,1000}",
-                    message = "must be a text of 1000 characters at the most, without ${ or #{")
+                    message = "must be a text of at most 1000 characters, without ${ or #{")
         },
         raisesStepFailed = false)
 @Component

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
             @Described.Sets(name = "nodeStates", text = "the state of each node, by its name"),
             @Described.Sets(
                     name = "mayBeOff",
-                    text = "true if a node that the run has asked to go off does not answer any more")
+                    text = "true if a node that the run has shut down no longer answers")
         },
         raisesStepFailed = false)
 @Component
@@ -68,7 +68,7 @@ final class ReportNodeStates implements Step {
         Map<Target, Sighting> seen = probe(context);
         Map<String, String> states = new TreeMap<>();
         for (Target target : transcript.targets(runId)) {
-            states.put(target.node(), "not in the inventory any more, so nobody was asked whether it is up");
+            states.put(target.node(), "no longer in the inventory, so its state was not checked");
         }
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
         states.forEach((node, state) -> context.note(node + " is " + state));

@@ -6,6 +6,7 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.WrittenDuration;
 import io.quiesce.run.series.Pace;
 import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.StartFields;
 import io.quiesce.steps.support.StartSetting;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ public record SeriesOptions(Map<String, String> settings) {
     /** Returns why the options do not fit the cluster; empty if they do. */
     Optional<String> refusal(Cluster cluster) {
         if (setting(ONLY_NODES).isPresent() && setting(NodeSelector.NODE).isPresent()) {
-            return Optional.of("The variables 'node' and 'onlyNodes' are both given, expected only one of them.");
+            return Optional.of("The fields 'node' and 'onlyNodes' are both given, expected only one of them.");
         }
         return setting(ONLY_NODES)
                 .flatMap(nodes -> NodeSelector.refusal(nodes, List.of(cluster)))
@@ -120,8 +121,8 @@ public record SeriesOptions(Map<String, String> settings) {
                         .filter(fact -> cluster.nodes().stream()
                                 .noneMatch(node -> node.facts().containsKey(fact)))
                         .map(fact ->
-                                "The variable 'batchBy' is '%s', expected a fact that the nodes of %s have in the inventory."
-                                        .formatted(fact, cluster.name())));
+                                "%s is '%s', expected a fact that the nodes of %s have in the inventory."
+                                        .formatted(StartFields.label("batchBy"), fact, cluster.name())));
     }
 
     private Optional<String> setting(String name) {
@@ -135,8 +136,8 @@ public record SeriesOptions(Map<String, String> settings) {
     private static String checkedNodes(String value) {
         if (value.length() > MAX_NODES_TEXT) {
             throw RequestRefused.wrong(
-                    "The variable 'onlyNodes' has %d characters, expected %d at the most. Name roles instead."
-                            .formatted(value.length(), MAX_NODES_TEXT));
+                    "%s has %d characters, expected at most %d. Name roles instead."
+                            .formatted(StartFields.label("onlyNodes"), value.length(), MAX_NODES_TEXT));
         }
         return value;
     }
@@ -147,8 +148,8 @@ public record SeriesOptions(Map<String, String> settings) {
                 : WrittenDuration.parse(value)
                         .filter(pause -> !pause.isNegative() && pause.compareTo(MAX_PAUSE) <= 0)
                         .orElseThrow(() -> RequestRefused.wrong(
-                                "The variable 'pauseBetween' is '%s', expected a time such as 10 minutes, of 1 day at the most."
-                                        .formatted(value)))
+                                "%s is '%s', expected a time such as 10 minutes, of at most 1 day."
+                                        .formatted(StartFields.label("pauseBetween"), value)))
                         .toString();
     }
 

@@ -10,6 +10,7 @@ import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.planning.LateStart;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.StartFields;
 import io.quiesce.steps.support.StartSetting;
 import java.time.Clock;
 import java.util.Map;
@@ -92,14 +93,14 @@ final class StartCheck {
         return deployed.hasPlan(runbook) && conditions.steps().contains(LateStart.STEP)
                 ? Optional.empty()
                 : Optional.of(
-                        "The variable 'notBefore' is given, but the runbook '%s' cannot wait. It needs a plan, and the step Recheck plan if old after its approval."
-                                .formatted(runbook.getKey()));
+                        "%s is given, but the runbook '%s' cannot wait. It needs a plan, and the step Recheck plan if old after its approval."
+                                .formatted(StartFields.label("notBefore"), runbook.getKey()));
     }
 
     private Optional<String> missingPlan(ProcessDefinition runbook, StartVariables start) {
         return start.planOnly() && !deployed.hasPlan(runbook)
-                ? Optional.of("The variable 'planOnly' is true, but the runbook '%s' has no plan to approve."
-                        .formatted(runbook.getKey()))
+                ? Optional.of("%s is true, but the runbook '%s' has no plan to approve."
+                        .formatted(StartFields.label("planOnly"), runbook.getKey()))
                 : Optional.empty();
     }
 

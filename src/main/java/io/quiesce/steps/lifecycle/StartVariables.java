@@ -49,7 +49,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         String cluster = required("cluster", given);
         String reason = required("reason", given);
         if (reason.length() > MAX_REASON) {
-            throw RequestRefused.wrong("The variable 'reason' has %d characters, expected %d at the most."
+            throw RequestRefused.wrong("The field 'reason' has %d characters, expected at most %d."
                     .formatted(reason.length(), MAX_REASON));
         }
         Map<String, String> settings = new TreeMap<>();
@@ -76,10 +76,10 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         int length = node().orElse("").length();
         if (length > MAX_NODES) {
             return Optional.of(
-                    "The variable 'node' has %d characters, expected %d at the most.".formatted(length, MAX_NODES));
+                    "The field 'node' has %d characters, expected at most %d.".formatted(length, MAX_NODES));
         }
         if (nodes.size() > 1 && !takesBatches) {
-            return Optional.of("The variable 'node' is '%s', but the runbook '%s' takes only one node."
+            return Optional.of("The field 'node' is '%s', but the runbook '%s' takes only one node."
                     .formatted(node().orElse(""), runbook));
         }
         for (String name : nodes) {
@@ -88,7 +88,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
                         .formatted(cluster.name(), name, String.join(", ", cluster.nodeNames())));
             }
             if (Collections.frequency(nodes, name) > 1) {
-                return Optional.of("The variable 'node' names '%s' more than once.".formatted(name));
+                return Optional.of("The field 'node' names '%s' more than once.".formatted(name));
             }
         }
         return Optional.empty();
@@ -111,7 +111,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
     private static String required(String name, Map<String, @Nullable Object> given) {
         String value = text(given.get(name));
         if (value.isEmpty()) {
-            throw RequestRefused.wrong("The variable '%s' is missing; the run needs it.".formatted(name));
+            throw RequestRefused.wrong("The field '%s' is missing.".formatted(name));
         }
         return value;
     }

@@ -84,7 +84,7 @@ import org.springframework.stereotype.Component;
             @Described.Input(
                     name = "node",
                     label = "Node",
-                    text = "The node that the run is about, where it is about one.",
+                    text = "The target node, if the runbook takes one.",
                     kind = InputKind.TEXT,
                     variable = true),
             @Described.Input(
@@ -104,7 +104,7 @@ import org.springframework.stereotype.Component;
             @Described.Input(
                     name = "serviceGroups",
                     label = "Service groups",
-                    text = "What becomes of service groups when a node leaves.",
+                    text = "What happens to service groups when a node leaves.",
                     kind = InputKind.CHOICE,
                     variable = true,
                     defaultValue = "switch",
@@ -112,7 +112,7 @@ import org.springframework.stereotype.Component;
             @Described.Input(
                     name = "vms",
                     label = "Virtual machines",
-                    text = "What becomes of virtual machines when a server is stopped.",
+                    text = "What happens to virtual machines when a node is stopped.",
                     kind = InputKind.CHOICE,
                     variable = true,
                     defaultValue = "stop",

@@ -3,6 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.steps.support.StartFields;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +34,8 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
         Instant start = read(WaitingRun.NOT_BEFORE, notBefore, now);
         if (start.isBefore(now) || start.isAfter(now.plus(MAX_AHEAD))) {
             throw RequestRefused.wrong(
-                    "The variable 'notBefore' is '%s', which is %s. Expected a time within the next %d days; it is %s now."
-                            .formatted(notBefore, TimeFormat.text(start), MAX_AHEAD.toDays(), TimeFormat.text(now)));
+                    "%s is '%s', which is %s. Expected a time within the next %d days; it is %s now."
+                            .formatted(StartFields.label("notBefore"), notBefore, TimeFormat.text(start), MAX_AHEAD.toDays(), TimeFormat.text(now)));
         }
         Optional<Instant> end = Optional.of(notAfter)
                 .filter(text -> !text.isEmpty())
@@ -42,8 +43,8 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
         if (end.filter(time -> !time.isAfter(start) || time.isAfter(start.plus(MAX_AHEAD)))
                 .isPresent()) {
             throw RequestRefused.wrong(
-                    "The variable 'notAfter' is '%s', expected a time within %d days after notBefore, which is %s."
-                            .formatted(notAfter, MAX_AHEAD.toDays(), TimeFormat.text(start)));
+                    "%s is '%s', expected a time within %d days after the start, which is %s."
+                            .formatted(StartFields.label("notAfter"), notAfter, MAX_AHEAD.toDays(), TimeFormat.text(start)));
         }
         return new TimeWindow(start, end);
     }
@@ -57,8 +58,8 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
         try {
             return instant(text, after);
         } catch (DateTimeException unreadable) {
-            throw RequestRefused.wrong("The variable '%s' is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
-                    .formatted(variable, text));
+            throw RequestRefused.wrong("%s is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
+                    .formatted(StartFields.label(variable), text));
         }
     }
 

@@ -154,7 +154,7 @@ final class TimedStart implements LateStart {
         transaction.executeWithoutResult(status -> waiting.forUpdate(runId).ifPresent(run -> {
             Lease lease = run.lease();
             String reason = Finding.abridged(why.apply(run));
-            transcript.note(runId, "The run has missed its time, and has changed nothing. " + reason);
+            transcript.note(runId, "The run has missed its start window, and has changed nothing. " + reason);
             String text = "The run for %s was missed\n%s Nothing was changed."
                     .formatted(TimeFormat.text(run.notBefore()), reason);
             messenger.take(new RunbookMessage(

@@ -7,26 +7,26 @@ import java.util.List;
 /** The findings about the BMCs of a cluster. */
 public enum BmcCode implements FindingCode {
     CANNOT_TELL_OFF(
-            "The BMC at {address} belongs to {owner}. Whether this node is off, it cannot tell.", "address", "owner"),
+            "The BMC at {address} belongs to {owner}. It cannot report whether this node is off.", "address", "owner"),
     WRONG_IN_INVENTORY("The BMC at {address} belongs to {owner}. Correct the inventory.", "address", "owner"),
     UNPROVED(
-            "Nothing proves yet that the BMCs of {unproved} are their own. A person has to cut the power"
-                    + " there. Proved: {proved?none}.",
+            "BMCs not yet verified: {unproved}. A forced power-off there must be done manually. Verified:"
+                    + " {proved?none}.",
             "unproved",
             "proved"),
-    ALL_PROVED("Every BMC is proved to be that of its node."),
+    ALL_PROVED("BMCs verified."),
     SILENT_BEFORE_SHUTDOWN(
-            "The BMC at {address} tells nothing: {reason}. So it cannot tell whether the node is off, nor"
-                    + " switch it on again.",
+            "The BMC at {address} cannot be queried: {reason}. Quiesce can neither confirm that the node is off nor"
+                    + " power it on again.",
             "address",
             "reason"),
     SILENT_BEFORE_RESTART(
-            "The BMC at {address} tells nothing: {reason}. So a person has to switch the node on.",
+            "The BMC at {address} cannot be queried: {reason}. You must power the node on manually.",
             "address",
             "reason"),
     CONTRADICTED(
-            "{node} answers, and the BMC at {address} says that it is off. So this is the BMC of"
-                    + " {owner?another machine}. Correct the inventory.",
+            "{node} answers, but the BMC at {address} says that it is off. So this is the BMC of {owner?another"
+                    + " machine}. Correct the inventory.",
             "node",
             "address",
             "owner");

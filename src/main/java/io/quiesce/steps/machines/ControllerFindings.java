@@ -58,7 +58,7 @@ record ControllerFindings(
         List<Finding> contradictions = contradictions();
         if (!contradictions.isEmpty()) {
             return Optional.of(
-                    "its power is not cut from here. " + contradictions.get(0).text());
+                    "Quiesce does not cut its power. " + contradictions.get(0).text());
         }
         Ownership ownership = ownerships.get(target);
         if (ownership instanceof Own) {

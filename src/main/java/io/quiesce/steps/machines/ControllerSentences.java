@@ -13,11 +13,11 @@ final class ControllerSentences {
     }
 
     static String mayCutAnother(@Nullable String place, String node) {
-        return "nothing proves yet that the BMC at %s is its own. Cut the power of %s by hand, and retry"
+        return "the BMC at %s is not yet verified for this node. Cut the power of %s by hand, and retry"
                 .formatted(place, node);
     }
 
     static String switchesAnotherOn(@Nullable String place, String owner, String node) {
-        return "the BMC at %s belongs to %s, so a person has to switch %s on".formatted(place, owner, node);
+        return "the BMC at %s belongs to %s, so you must power %s on manually".formatted(place, owner, node);
     }
 }

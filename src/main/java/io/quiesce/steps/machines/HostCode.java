@@ -25,7 +25,7 @@ public enum HostCode implements FindingCode {
     MAY_NOT_SHUT_DOWN(
             "It cannot be shut down, since commands do not run as root there. Set sudo: true in the inventory."),
     CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
-    PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
+    PROGRAMS_SEEM_MISSING("Programs that the runbook calls seem to be missing: {programs}.", "programs"),
     INTERPRETER_MISSING(
             "The interpreter {interpreter} is missing. Install it, for these scripts: {scripts}.",
             "interpreter",
@@ -38,13 +38,13 @@ public enum HostCode implements FindingCode {
             "steps",
             "reason"),
     SECRET_UNAVAILABLE(
-            "The secret {name} cannot be had: {reason}. It is needed by: {steps}.", "name", "steps", "reason"),
-    TOOLS_MISSING("Programs are missing that every command needs: {programs}. Install them.", "programs"),
-    UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install"
-            + " procps, or put it first in PATH."),
+            "The secret {name} is unavailable: {reason}. It is needed by: {steps}.", "name", "steps", "reason"),
+    TOOLS_MISSING("Required programs are missing: {programs}. Install them.", "programs"),
+    UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, which is typical of BusyBox."
+            + " Install procps, or put it first in PATH."),
     STATE_NOT_WRITABLE(
-            "Nothing can be written into .quiesce in the home directory of the login, where commands keep their"
-                    + " state: {errors:; }. Make room there, or mount it writable.",
+            "Cannot write to .quiesce in the home directory of the login, where commands keep their state: {errors:;"
+                    + " }. Free some space there, or mount it writable.",
             "errors");
 
     private final FindingTemplate template;

@@ -136,7 +136,7 @@ public final class OwnControllers {
         controllers.changed(target.cluster(), target.node(), new ProvedController(node.controller(), uuid));
         transcript.note(
                 runId,
-                "%s: the BMC at %s is proved to be its own, since the power there changed with the node alone"
+                "%s: the BMC at %s is verified, since its power state changed with this node alone"
                         .formatted(target.node(), node.controller()));
     }
 

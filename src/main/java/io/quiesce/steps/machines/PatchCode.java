@@ -19,12 +19,12 @@ public enum PatchCode implements FindingCode {
             "The patch would change or remove packages of the stack: {packages}. Hold them, or upgrade the stack by its"
                     + " own procedure first.",
             "packages"),
-    NOT_TRIED("The patch could not be tried dry: {reason}. That is repeated before anything is installed.", "reason"),
+    NOT_TRIED("The dry run of the patch failed: {reason}. That is repeated before anything is installed.", "reason"),
     PACKAGES_UNKNOWN("The installed packages of the stack cannot be listed: {reason}.", "reason"),
     INVERTED_NEEDED(
             "Its needed line ends with needs-restarting, which exits with 1 if a reboot is needed. Quiesce takes 1 for"
                     + " no. Write needed: auto, or put ! before the program."),
-    NEED_UNKNOWN("Whether it needs a reboot is unknown: {reason}.", "reason"),
+    NEED_UNKNOWN("Cannot check whether it needs a reboot: {reason}.", "reason"),
     SAYS_NOT_NEEDED("The needed line says that no reboot is needed, and prints: {output}", "output");
 
     private final FindingTemplate template;

@@ -20,7 +20,7 @@ final class RebootRule implements DecisionRule {
         if (choice.equals(Decision.SKIP)
                 && scope.objects().stream().anyMatch(object -> object.startsWith(Reboots.OBJECT_PREFIX))) {
             throw RequestRefused.wrong(
-                    "A reboot cannot be skipped. Retry to go on with the approved plan, or abandon the run.");
+                    "A reboot cannot be skipped. Retry to continue with the approved plan, or abandon the run.");
         }
     }
 }

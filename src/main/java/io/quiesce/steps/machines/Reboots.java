@@ -124,8 +124,8 @@ public final class Reboots {
         List<String> nodes = rebooted.stream().map(SeenMachine::node).toList();
         String text =
                 ("%s %s rebooted since the plan was made, and this run did not ask for it. What the run has stopped"
-                                + " there may be running again, and the reason for the run may have passed. Check the cluster."
-                                + " Retry to go on with the approved plan, or abandon the run.")
+                                + " there may be running again, and the reason for the run may have passed. Check"
+                                + " the cluster. Retry to continue with the approved plan, or abandon the run.")
                         .formatted(Naming.firstFew(nodes, MAX_NAMED), Naming.verb(nodes.size(), "has", "have"));
         return Failure.of(UNEXPECTED_REBOOT, STEP, text)
                 .onNodes(nodes)

@@ -133,7 +133,7 @@ final class PatchGuard implements MachineCheck {
             if (job.orElseThrow().runs()) {
                 return Optional.of(new NotStarted(
                         Reason.BUSY,
-                        "a patch still runs there, and nothing is started beside it. Retry when it has ended"));
+                        "a patch is still running there, so nothing else is started. Retry when it has finished"));
             }
             results.ended(context, target.node(), patch, job.orElseThrow().exitCode());
             return Optional.empty();

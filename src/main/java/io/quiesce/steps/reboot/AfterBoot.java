@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 final class AfterBoot {
 
     private static final String ACCEPTING = "The nodes are accepted as they are now, and return to service.";
-    private static final String UNCHECKED = "The run goes on without knowing whether these nodes have booted well.";
+    private static final String UNCHECKED = "The run continues without knowing whether these nodes have booted correctly.";
     private static final int MAX_NAMED = 20;
 
     private final NodeReboots reboots;
@@ -102,7 +102,7 @@ final class AfterBoot {
                         target,
                         STILL_NEEDS_REBOOT,
                         List.of("may still need a reboot"),
-                        open -> "it has rebooted, but whether it needs another reboot is not known: " + unknown.why());
+                        open -> "it has rebooted, but the check for another reboot failed: " + unknown.why());
             }
         } else if (need.orElseThrow().isNeeded()) {
             String output = need.orElseThrow().output();

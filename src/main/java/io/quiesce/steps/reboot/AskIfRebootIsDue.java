@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Ask whether a reboot is needed",
         keywords = {"onlyIfNeeded"},
-        text = "Draw it after the approval, so that a node is not taken out of service for nothing.",
+        text = "Place it after the approval, so that a node is not taken out of service for nothing.",
         sets =
                 @Described.Sets(
                         name = "rebootIsDue",

@@ -59,10 +59,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class PatchHosts implements Step {
 
-    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
-    private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run goes on.";
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run continues.";
+    private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run continues.";
     private static final String ACCEPTING =
-            "These nodes keep the new versions, and the run goes on to their reboot. Other nodes may have the old ones.";
+            "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";
     private static final int SHOWN_LINES = 20;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -134,7 +134,7 @@ final class PatchHosts implements Step {
             }
         }
         return surprises.outcome(
-                name(), "The run goes on to the reboot of these nodes, with their packages as they are.");
+                name(), "The run continues to the reboot of these nodes, with their packages as they are.");
     }
 
     /** Returns empty once all nodes are patched. */

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 final class PatchKill implements DecisionRule {
 
     private static final String KILL = "kill";
-    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run continues.";
 
     private final OpenChanges changes;
     private final Decisions decisions;
@@ -59,7 +59,7 @@ final class PatchKill implements DecisionRule {
                         PATCH_KILLED,
                         "the patch was killed, and packages may be half installed. Repair them; a retry patches again");
             } else {
-                problems.add(target, NO_EFFECT, "the patch was to be killed, but has not been seen to end");
+                problems.add(target, NO_EFFECT, "the patch may still be running after the attempt to kill it");
             }
         }
         return problems.outcome(step, SKIPPING, failure -> failure);

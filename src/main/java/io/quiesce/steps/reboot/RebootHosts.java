@@ -64,13 +64,13 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component
 final class RebootHosts implements Step {
 
     private static final String SKIPPING =
             "The run treats these nodes as they are, whether they have rebooted or not. One that has got the command may still go down.";
-    private static final String NOT_REBOOTED = "These nodes are not rebooted. The run goes on.";
+    private static final String NOT_REBOOTED = "These nodes are not rebooted. The run continues.";
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
@@ -239,7 +239,7 @@ final class RebootHosts implements Step {
             RebootNeeded.of(context, asked).forEach((target, needed) -> {
                 if (needed instanceof Reading.NotRead<RebootNeed> unknown) {
                     due.remove(target);
-                    problems.add(target, NO_ANSWER, "whether it needs a reboot is not known: " + unknown.why());
+                    problems.add(target, NO_ANSWER, "cannot check whether it needs a reboot: " + unknown.why());
                 } else if (!needed.orElseThrow().isNeeded()) {
                     Boot boot = Objects.requireNonNull(due.remove(target));
                     keep(target, rebootOf(target).notNeeded(boot.kernel(), boot.id()));

@@ -102,7 +102,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
                 ? waiting("it has not gone down yet")
                 : fail(
                         NODE_NOT_DOWN,
-                        ("it did not go down within %s, and still answers in its old boot. The reboot is not sent again:"
+                        ("it did not go down within %s, and its boot id is unchanged. The reboot is not sent again:"
                                         + " reboot the node by hand, then retry")
                                 .formatted(Durations.text(timing.untilDown())));
     }
@@ -130,11 +130,12 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
             case NO_SUCH_NODE -> fail(NO_ANSWER, silent.why());
             case HOST_KEY_CHANGED, HOST_KEY_UNKNOWN ->
                 timing.waited().compareTo(timing.untilDown()) < 0
-                        ? waiting("it shows another host key")
+                        ? waiting("it presents a different host key")
                         : fail(
                                 NODE_NOT_UP,
-                                ("since the reboot was sent, it shows another host key (%s). An initramfs does that"
-                                                + " while it waits for a disk passphrase. Check its console; a retry waits again")
+                                ("since the reboot was sent, it presents a different host key (%s). An initramfs does"
+                                                + " that while it waits for a disk passphrase. Check its console; a"
+                                                + " retry waits again")
                                         .formatted(unsent.why()));
             default -> notBack(unsent.why(), timing);
         };

@@ -9,12 +9,13 @@ public enum ApplicationCode implements FindingCode {
     RUNS("The application {application} runs on {nodes}.", "application", "nodes"),
     RUNS_NOWHERE("The application {application} does not run on {nodes}.", "application", "nodes"),
     NOT_SEEN_RUNNING(
-            "The application {application} does not run on {nodes}. The other nodes could not be asked.",
+            "The application {application} does not run on {nodes}. The other nodes could not be checked.",
             "application",
             "nodes"),
     STATE_UNKNOWN(
-            "The running line of the application {application} gives no answer here: {reason}. Its step will stop"
-                    + " and ask about this node. If the application never runs here, name its nodes in the inventory.",
+            "The running command of the application {application} gives no answer here: {reason}. Its step will stop"
+                    + " and ask about this node. If the application never runs here, name its nodes in the"
+                    + " inventory.",
             "application",
             "reason"),
     NONE_HALTED("No earlier run has left an application stopped."),

@@ -12,7 +12,7 @@ public enum BatteryCode implements FindingCode {
             "Quiesce itself runs on this node, so it is drained but stays on. Shut it down when the run has ended."),
     ACCEPTED("The shutdown for the power failure ({run}) accepted this: {warning}", "run", "warning"),
     SKIPPED(
-            "The shutdown for the power failure ({run}) skipped this cluster, so it may have lost its power unprepared.",
+            "The shutdown for the power failure ({run}) skipped this cluster, so it may have lost power without a clean shutdown.",
             "run");
 
     private final FindingTemplate template;

@@ -19,8 +19,8 @@ public final class CommandInputs implements InputCheck {
     /** Uses only the regex syntax that Java and the Modeler share. */
     public static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
 
-    public static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{"
-            + " (write $NAME for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
+    public static final String ONE_LINE = "must be one line of at most 3900 characters, without ${ or #{ (write $NAME"
+            + " for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
     public static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
 
     /** The values that never come from the inventory. */
@@ -66,8 +66,8 @@ public final class CommandInputs implements InputCheck {
         }
         Duration longest = acts ? MAX_ACT : MAX_READ;
         if (within.isNegative() || within.isZero() || within.compareTo(longest) > 0) {
-            return Optional.of("'within' is %s, expected more than nothing and %s at the most%s"
-                    .formatted(within, longest, acts ? "" : ", which is the most for a read"));
+            return Optional.of("'within' is %s, expected more than zero and at most %s%s"
+                    .formatted(within, longest, acts ? "" : ", which is the maximum for a read-only command"));
         }
         return Optional.empty();
     }

@@ -62,7 +62,7 @@ public record LeaveOut(Set<String> names) {
         }
         Optional<String> node = own.stream().filter(names::contains).findFirst();
         if (node.isPresent()) {
-            return Optional.of("The run is about the node '%s', so it cannot be left out.".formatted(node.get()));
+            return Optional.of("The run targets the node '%s', so it cannot be left out.".formatted(node.get()));
         }
         List<String> nodes = cluster.nodeNames();
         return !nodes.isEmpty() && names.containsAll(nodes)

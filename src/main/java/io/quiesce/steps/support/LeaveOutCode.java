@@ -16,7 +16,7 @@ public enum LeaveOutCode implements FindingCode {
             "This node is left out, and it may be off: {state}. Do not count on anything that should run there.",
             "state"),
     APPLICATION("This application is left out: the run neither stops nor starts it. If it runs while its storage or"
-            + " its host goes off, it is cut off.");
+            + " its host goes off, it is not stopped cleanly.");
 
     private final FindingTemplate template;
 

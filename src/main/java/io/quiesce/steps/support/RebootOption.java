@@ -47,9 +47,9 @@ public enum RebootOption {
                     ? option.lacking(cluster, nodes.isEmpty() ? cluster.nodeNames() : nodes)
                     : List.of();
             if (nodes.isEmpty() ? lacking.size() == cluster.nodes().size() : !lacking.isEmpty()) {
-                return Optional.of("The variable '%s' is true, but the inventory has no reboot.%s for %s."
+                return Optional.of("%s is true, but the inventory has no reboot.%s for %s."
                         .formatted(
-                                option.variable,
+                                StartFields.label(option.variable),
                                 option.key,
                                 nodes.isEmpty() ? cluster.name() : Naming.firstFew(lacking, 20)));
             }

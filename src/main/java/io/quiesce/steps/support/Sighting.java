@@ -103,4 +103,9 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
     public String silence() {
         return SightingSentences.silence(this);
     }
+
+    /** Describes a node that should be booting and does not answer yet. */
+    public String notUp() {
+        return SightingSentences.notUp(this);
+    }
 }

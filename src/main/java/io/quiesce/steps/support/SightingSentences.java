@@ -29,26 +29,32 @@ final class SightingSentences {
     }
 
     static String notDown(Sighting sighting, Duration waited) {
-        String since = Durations.text(waited) + " after it was asked to go down";
+        String since = Durations.text(waited) + " after the shutdown request";
         Optional<String> bothSides = bothSides(sighting);
         if (bothSides.isPresent()) {
             return bothSides.get() + " (" + since + ")";
         }
         return sighting.presence() == NodePresence.UP
                 ? "it still answers " + since
-                : "it is not known whether it is down " + since + ": " + Reading.endingText(sighting.probe());
+                : "its state is unknown " + since + ": " + Reading.endingText(sighting.probe());
     }
 
     static String silence(Sighting sighting) {
         return bothSides(sighting).orElseGet(() -> "it does not answer: " + Reading.endingText(sighting.probe()));
     }
 
+    static String notUp(Sighting sighting) {
+        return sighting.power().orElse(null) instanceof PowerState.On
+                ? "powered on, waiting for SSH (%s)".formatted(network(sighting.probe()))
+                : silence(sighting);
+    }
+
     private static String network(CommandResult probe) {
         Reason reason = probe instanceof NotStarted notStarted ? notStarted.reason() : Reason.UNREACHABLE;
         return switch (reason) {
-            case REFUSED -> "its port is closed";
-            case NO_WAY -> "there is no way to it";
-            case SILENT -> "it accepts connections and says nothing";
+            case REFUSED -> "its SSH port is closed";
+            case NO_WAY -> "there is no route to it";
+            case SILENT -> "it accepts connections without responding";
             default -> "it cannot be reached";
         };
     }
@@ -58,12 +64,12 @@ final class SightingSentences {
             return " and its power is off";
         }
         if (state instanceof PowerState.On) {
-            return ", but its power is still on";
+            return ", but it is powered on";
         }
         if (state instanceof PowerState.Changing changing) {
             return changing.towards() == PowerState.Towards.OFF
                     ? ", but its power is not off yet"
-                    : ", but its power is being switched on";
+                    : ", but it is powering on";
         }
         return ", but its power state could not be read: " + ((PowerState.PowerUnknown) state).why();
     }

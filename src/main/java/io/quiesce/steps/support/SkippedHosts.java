@@ -71,7 +71,7 @@ public final class SkippedHosts implements DecisionRule {
                 && !mayShutDownLater(diagrams.of(runId).acts())) {
             transcript.note(
                     runId,
-                    "The run goes on without %s, also in its later commands, checks, waits and application starts."
+                    "The run continues without %s, also in its later commands, checks, waits and application starts."
                             .formatted(Naming.all(List.copyOf(new TreeSet<>(scope.objects())))));
         }
     }

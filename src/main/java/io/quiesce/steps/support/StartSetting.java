@@ -33,7 +33,7 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
         return new StartSetting(usual, value -> {
             if (!value.equals(one) && !value.equals(other)) {
                 throw RequestRefused.wrong(
-                        "The variable '%s' is '%s', expected %s or %s.".formatted(name, value, one, other));
+                        "%s is '%s', expected %s or %s.".formatted(StartFields.label(name), value, one, other));
             }
             return value;
         });
@@ -42,11 +42,11 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
     private static String drainLimit(String value) {
         Duration limit = WrittenDuration.parse(value.strip())
                 .orElseThrow(() -> RequestRefused.wrong(
-                        "The time limit (drainLimit) is '%s', expected a time such as 30 minutes, 2h or 1:30."
-                                .formatted(value)));
+                        "%s is '%s', expected a time such as 30 minutes, 2h or 1:30."
+                                .formatted(StartFields.label("drainLimit"), value)));
         if (limit.isNegative() || limit.isZero() || limit.compareTo(MAX_DRAIN_LIMIT) > 0) {
-            throw RequestRefused.wrong("The time limit (drainLimit) is '%s', expected 1 second to %d days."
-                    .formatted(value, MAX_DRAIN_LIMIT.toDays()));
+            throw RequestRefused.wrong("%s is '%s', expected 1 second to %d days."
+                    .formatted(StartFields.label("drainLimit"), value, MAX_DRAIN_LIMIT.toDays()));
         }
         return limit.toString();
     }

@@ -43,7 +43,7 @@ public final class Waits {
         String more = obstacles.size() > MAX_NAMED ? "; and %d more".formatted(obstacles.size() - MAX_NAMED) : "";
         String named = obstacles.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
         String sentence = obstacles.isEmpty()
-                ? "The run no longer waits"
+                ? "The wait has ended"
                 : Excerpt.of(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
         Optional<Sample> last =
                 transcript.samples(context.runId(), unit).stream().reduce((earlier, later) -> later);

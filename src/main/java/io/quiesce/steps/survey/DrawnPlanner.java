@@ -155,7 +155,7 @@ public final class DrawnPlanner {
             case SharedSteps.SHUT_DOWN_HOSTS ->
                 addCommand(act, disruption(act, "shut down", List.of()), PlannedPower.OFF);
             case SharedSteps.SWITCH_ON_HOSTS ->
-                addCommand(act, new Sent("switch on", List.of(), true), PlannedPower.ON);
+                addCommand(act, new Sent("power on", List.of(), true), PlannedPower.ON);
             case SharedSteps.PATCH_HOSTS ->
                 linesOf(act, RebootOption.PATCH)
                         .ifPresent(

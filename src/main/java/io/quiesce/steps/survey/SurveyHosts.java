@@ -27,9 +27,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run pre-flight checks",
         keywords = {"survey", "plan"},
-        text = "Checks that each node answers, is the one that the inventory means, has the right "
-                + "time, and has the programs that the diagram's commands need. Before a shutdown it "
-                + "also checks the BMCs. Then it makes the plan from the diagram. It changes nothing.",
+        text = "Checks that each node answers, matches the inventory, has the right time, and has the programs that"
+                + " the diagram's commands need. Before a shutdown it also checks the BMCs. Then it makes the plan"
+                + " from the diagram. It changes nothing.",
         inputs =
                 @Described.Input(
                         name = "off",

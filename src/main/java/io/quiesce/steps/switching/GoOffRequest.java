@@ -111,10 +111,10 @@ public final class GoOffRequest {
 
     private Reading<PowerOffAnswer> ask(PowerOff powerOff, Target target, String machineId) {
         if (machineId.isEmpty()) {
-            return notAsked("the plan does not say which machine it is, so it is not asked to go off");
+            return notAsked("the plan does not say which machine it is, so it is not shut down");
         }
         return engineHost.ids().contains(machineId)
-                ? notAsked("Quiesce itself runs on it, so it is not asked to go off")
+                ? notAsked("Quiesce itself runs on it, so it is not shut down")
                 : powerOff.request(target, machineId);
     }
 

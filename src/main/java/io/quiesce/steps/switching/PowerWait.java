@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class PowerWait {
 
-    private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
+    private static final String SKIPPING = "These nodes stay as they are; the run continues with the rest.";
 
     private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
@@ -125,7 +125,7 @@ public final class PowerWait {
                 reboots.cameUp(context, target);
             } else {
                 reboots.awaitBoot(context.runId(), target.node());
-                silent.put(target, sighting.silence());
+                silent.put(target, sighting.notUp());
             }
         });
         shutdowns.refresh(

@@ -30,9 +30,8 @@ import org.springframework.stereotype.Component;
         name = "Shut down hosts without waiting",
         keywords = {"power off"},
         internal = true,
-        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that "
-                + "it is the host of the approved plan. A node of Open vStorage or VxVM goes off only "
-                + "when nothing of it is at stake any more.",
+        text = "Sends a shutdown to the chosen nodes, after verifying that each is the host in the approved plan. An"
+                + " Open vStorage or VxVM node is shut down only when none of its data is at risk.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
@@ -40,7 +39,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShutDownHosts implements Step {
 
-    private static final String SKIPPING = "These nodes are not shut down. The run goes on with the rest.";
+    private static final String SKIPPING = "These nodes are not shut down. The run continues with the rest.";
 
     /** The name under which the step stores the hosts that its plan keeps on. No variable can have this name. */
     public static final String KEPT_ON = "hosts kept on";

@@ -22,9 +22,8 @@ import org.springframework.stereotype.Component;
         name = "Switch on hosts without waiting",
         keywords = {"power on", "BMC"},
         internal = true,
-        text = "The step switches on those of the chosen nodes that have no power. It asks their "
-                + "BMCs to do so, and leaves alone a node that is on. If no BMC can do it, the run asks"
-                + " a person to press the button.",
+        text = "Powers on, through their BMCs, the chosen nodes that are off. It skips nodes that are on. If no BMC"
+                + " can do it, the run asks an operator to press the power button.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
@@ -60,7 +59,7 @@ final class SwitchOnHosts implements Step {
                 context.note(target.node() + ": " + asked.remark());
             }
             if (!asked.underWay()) {
-                byHand.put(target, asked.remark() + ". Switch it on, and retry");
+                byHand.put(target, asked.remark() + ". Power it on, and retry");
             }
         });
         return byHand.isEmpty()
@@ -69,6 +68,6 @@ final class SwitchOnHosts implements Step {
                         NODE_NOT_SWITCHED_ON,
                         name(),
                         byHand,
-                        "These nodes may stay off; the run goes on with the rest."));
+                        "These nodes may stay off; the run continues with the rest."));
     }
 }

@@ -78,18 +78,18 @@ public final class SwitchOnRequest {
         }
         Node node = cluster.node(target.node()).orElseThrow();
         if (!node.canBeSwitchedOn()) {
-            return new SwitchOnProgress(false, "no BMC switches it on, a person has to");
+            return new SwitchOnProgress(false, "it has no BMC that can power it on, so it needs a manual power-on");
         }
         Switched switched = new Power(runner).on(target);
         if (switched instanceof Switched.SwitchRefused refused) {
-            return new SwitchOnProgress(false, "its BMC refused to switch it on: " + refused.why());
+            return new SwitchOnProgress(false, "its BMC refused to power it on: " + refused.why());
         }
         if (switched instanceof Switched.NotSent notSent) {
-            return new SwitchOnProgress(false, "its BMC could not be asked: " + notSent.why());
+            return new SwitchOnProgress(false, "its BMC could not be queried: " + notSent.why());
         }
         if (switched instanceof Switched.Unclear unclear) {
-            return new SwitchOnProgress(true, "whether its BMC heard the request is not known: " + unclear.why());
+            return new SwitchOnProgress(true, "its BMC may not have received the request: " + unclear.why());
         }
-        return new SwitchOnProgress(true, "its BMC was asked to switch it on");
+        return new SwitchOnProgress(true, "its BMC was asked to power it on");
     }
 }

@@ -34,8 +34,8 @@ record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
 
     private static String sentence(Sighting seen) {
         String advice = seen.isOutOfReach()
-                ? "look at it, and retry once it is off or answers; if it is silent then, it counts as off"
+                ? "check it, and retry once it is off or answers; if it does not answer then, it counts as off"
                 : "make it reachable, or shut it down by hand and skip it";
-        return "it could not be asked to go off, and does not count as off (%s): %s".formatted(seen.silence(), advice);
+        return "the shutdown could not be sent, and the node does not count as off (%s): %s".formatted(seen.silence(), advice);
     }
 }

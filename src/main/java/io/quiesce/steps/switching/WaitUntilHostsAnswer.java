@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
                         text = "How long the boot may take. The self-test alone can take minutes.",
                         kind = InputKind.DURATION,
                         defaultValue = "PT15M"),
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component
 final class WaitUntilHostsAnswer implements Step {
 
@@ -66,6 +66,6 @@ final class WaitUntilHostsAnswer implements Step {
         waits.end(context, "nodes");
         return silent.isEmpty()
                 ? done
-                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run goes on without these nodes."));
+                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes."));
     }
 }

@@ -16,12 +16,11 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Wait until hosts are off",
         internal = true,
-        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
-                + " can be read, its power must be off too. The step waits as long as the setting "
-                + "quiesce.drain.down-within says.",
+        text = "Waits until none of the chosen nodes answers. If a node's BMC can be read, it must also report that"
+                + " the power is off. The timeout is quiesce.drain.down-within.",
         parts = ChosenNodes.class,
         needs = "shutDownHosts",
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component
 final class WaitUntilHostsAreOff implements Step {
 

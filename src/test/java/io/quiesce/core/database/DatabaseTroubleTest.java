@@ -21,9 +21,9 @@ class DatabaseTroubleTest {
         assertThat(DatabaseTrouble.of(new ProcessEngineException(
                         "persistence",
                         new SQLNonTransientConnectionException("The database has been closed", "90098", store))))
-                .contains("The disk of the database is full: No space left on device (/var/lib/my data/quiesce.mv.db)."
-                        + " Make room there. Until then nothing is sent to any host;"
-                        + " afterwards the runs go on by themselves.");
+                .contains("The database disk is full: No space left on device (/var/lib/my data/quiesce.mv.db). Free"
+                        + " some space. Until then nothing is sent to any host; afterwards runs resume"
+                        + " automatically.");
         assertThat(DatabaseTrouble.of(new RuntimeException(new SQLException("General error", "HY000", store))))
                 .hasValueSatisfying(message -> assertThat(message).contains("No space left on device"));
     }
@@ -33,7 +33,7 @@ class DatabaseTroubleTest {
         assertThat(DatabaseTrouble.of(
                         new SQLException("could not extend file \"base/1\": No space left on device", "53100")))
                 .hasValueSatisfying(
-                        message -> assertThat(message).startsWith("The disk of the database is full: could not"));
+                        message -> assertThat(message).startsWith("The database disk is full: could not"));
     }
 
     @Test

@@ -48,7 +48,7 @@ class StepCatalogueTest {
     void saysWhyAValueIsRefused() {
         assertThat(refusal("within", "5 minutes"))
                 .contains("'within' is not an ISO-8601 duration such as PT30M: '5 minutes'");
-        assertThat(refusal("if", "maybe")).contains("'if' is none of the choices: 'maybe' (black, white)");
+        assertThat(refusal("if", "maybe")).contains("'if' is not one of the choices: 'maybe' (black, white)");
         assertThat(refusal("tail", "long")).contains("'tail' is not a colour: 'long'");
         assertThat(refusal("pens", "-1")).contains("'pens' is not a whole number: '-1'");
         assertThat(refusal("meadow", "north;south"))

@@ -119,7 +119,7 @@ class BeforeAndAfterTest {
                     """
     # subject | after     | intended | problem                                    | state
     cluster   | WARNING x |          | the check Health has got worse (Slow)      | Slow. New: x.
-    b         | UNKNOWN   |          | the check Health on b cannot tell (Slow)   | Slow.
+    b         | UNKNOWN   |          | the check Health on b is inconclusive (Slow)   | Slow.
     b         | WARNING   | a        | the check Health on b has got worse (Slow) | Slow.
     b         | CRITICAL  | b        | ''                                         | Slow.
     """)

@@ -61,7 +61,7 @@ class OwnPhasesTest {
     void aMovedShapeANewLabelAndANewerModelerChangeNothing() {
         assertThat(List.of(
                         replacing("x=\"350\" y=\"140\"", "x=\"360\" y=\"120\""),
-                        replacing("Nothing holds the node", "We are ready"),
+                        replacing("Node is ready", "We are ready"),
                         replacing("exporterVersion=\"5.50.0\"", "exporterVersion=\"5.51.0\"")))
                 .allSatisfy(edit -> assertThat(leave(edit, AS_SHIPPED)).isEqualTo(SHIPPED.get(LEAVE)));
     }

@@ -110,7 +110,7 @@ class AbortCrashIT {
         assertThat(notes(run))
                 .contains("ovs-m1: 0 processes left", "ovs-e1: 0 processes left")
                 .anyMatch(note ->
-                        note.startsWith("Left behind: " + SILENT + ": could not be asked what still runs there"));
+                        note.startsWith("Left behind: " + SILENT + ": could not be checked for running commands"));
     }
 
     private CommandRunner wire() {

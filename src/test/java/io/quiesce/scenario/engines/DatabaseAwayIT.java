@@ -142,7 +142,7 @@ class DatabaseAwayIT {
 
             assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
             shared.assertAllWasDoneOnce();
-            assertThat(engine.output() + other.output()).doesNotContain("of an engine that is gone");
+            assertThat(engine.output() + other.output()).doesNotContain("a stopped engine");
         }
     }
 }

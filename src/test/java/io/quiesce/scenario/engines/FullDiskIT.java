@@ -62,16 +62,16 @@ class FullDiskIT {
 
         fillDisk();
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> engine.output().contains("The disk of the database is full"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> engine.output().contains("The database disk is full"));
         await().pollDelay(TIME).atMost(TIME.multipliedBy(3)).until(() -> true);
-        assertThat(engine.output().lines().filter(line -> line.contains("The disk of the database is full")))
+        assertThat(engine.output().lines().filter(line -> line.contains("The database disk is full")))
                 .isNotEmpty()
-                .allSatisfy(line -> assertThat(line).contains("db.mv.db", "Make room there"));
+                .allSatisfy(line -> assertThat(line).contains("db.mv.db", "Free some space"));
         assertThat(engine.output().lines().filter(line -> line.contains("ENGINE-14019")))
                 .as("that it cannot look for jobs, which it tries four times a second: the log may be on the same disk")
                 .hasSizeLessThan(10);
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(hindranceText(port, run)).contains("The disk of the database is full"));
+                .untilAsserted(() -> assertThat(hindranceText(port, run)).contains("The database disk is full"));
 
         limitFileSize("unlimited");
 

@@ -158,9 +158,9 @@ class AbortOnHostsIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_ShutdownWasAborted");
         assertThat(notes(run))
                 .contains("ovs-m1: 0 processes left")
-                .anyMatch(note -> note.startsWith("Left behind: ovs-e1: could not be asked what still runs there"))
+                .anyMatch(note -> note.startsWith("Left behind: ovs-e1: could not be checked for running commands"))
                 .contains(
-                        "What this run began on ovs-e1 may go on: the cluster is kept until an administrator has looked at it.");
+                        "Commands of this run on ovs-e1 may still be running: the cluster stays locked until an administrator has checked it.");
         assertThat(tryToStart("operator", SHUTDOWN).message()).contains("effect is unknown", run.id());
         Desk.Answer given = new Desk(port, "admin")
                 .post("/runs/" + run.id() + "/give-back", Map.of("reason", "nothing runs on ovs-e1"));

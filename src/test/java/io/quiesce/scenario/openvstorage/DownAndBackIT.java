@@ -106,7 +106,7 @@ class DownAndBackIT extends SharedRunIT {
 
     @Test
     void allIsAsItWasBefore() {
-        assertThat(restart.variable("comparison")).startsWith("Nothing differs");
+        assertThat(restart.variable("comparison")).startsWith("No differences");
         assertThat(hosts.off()).isEmpty();
         assertThat(objects("vm started"))
                 .containsExactly("os-e1 wiki01", "os-m2 ldap01")

@@ -27,7 +27,7 @@ class EffectUnknownIT extends VxScenarioIT {
         run.delete();
 
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(notes(run))
-                .anySatisfy(note -> assertThat(note).contains("may be leaving still")));
+                .anySatisfy(note -> assertThat(note).contains("may still be leaving")));
         Desk.Answer other = tryToStart("operator", LEAVE, of("vx-2"));
         assertThat(other.ok()).isFalse();
         assertThat(other.message()).contains("effect is unknown", run.id());
@@ -39,7 +39,7 @@ class EffectUnknownIT extends VxScenarioIT {
         assertThat(giveBack("admin", run).status()).isEqualTo(200);
 
         assertThat(leases()).isZero();
-        assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("admin looked at the cluster"));
+        assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("admin checked the cluster"));
         assertThat(giveBack("admin", run).message()).contains("keeps no cluster");
     }
 

@@ -41,7 +41,7 @@ class OldPlanIT extends ScenarioIT {
         run.approve();
 
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())
-                .contains("\"where\":\"ovs-e9\"", "switch on after the masters");
+                .contains("\"where\":\"ovs-e9\"", "power on after the masters");
         run.decide("approver", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }

@@ -139,7 +139,7 @@ class RabbitMqIT extends ScenarioIT {
 
         assertThat(new ForcedBoot(wire).force(master(1)))
                 .isEqualTo(new Reading.Read<>(new ForcedBoot.BootOutcome.BootRefused(
-                        "this RabbitMQ does not know force_boot, which came with 3.4")));
+                        "this RabbitMQ does not support force_boot, which needs 3.4 or later")));
         assertThat(started(master(1))).isInstanceOf(RepairOutcome.StillDown.class);
         assertThat(started(master(2))).isInstanceOf(RepairOutcome.StillDown.class);
         assertThat(started(master(3))).isInstanceOf(RepairOutcome.ServiceRuns.class);
@@ -246,7 +246,7 @@ class RabbitMqIT extends ScenarioIT {
 
         assertThat(outcome(run)).isEqualTo("done");
         assertThat(started(systemd)).isEmpty();
-        assertThat(notes(run)).anyMatch(note -> note.startsWith("RabbitMQ runs on other machines"));
+        assertThat(notes(run)).anyMatch(note -> note.startsWith("RabbitMQ runs on other hosts"));
     }
 
     @Test

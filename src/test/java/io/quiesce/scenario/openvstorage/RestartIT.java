@@ -45,7 +45,7 @@ class RestartIT extends ScenarioIT {
         Run run = approvedRun(RESTART);
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
-        assertThat(run.variable("comparison")).startsWith("Nothing differs");
+        assertThat(run.variable("comparison")).startsWith("No differences");
         assertThat(notes(run)).noneMatch(note -> note.startsWith("The final check found"));
         assertThat(hosts.off()).isEmpty();
         assertThat(hosts.sortedNodesAndObjectsOf("vm started"))

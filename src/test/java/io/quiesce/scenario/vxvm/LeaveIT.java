@@ -51,7 +51,7 @@ class LeaveIT extends VxScenarioIT {
         assertThat(happened("application started")).contains("collector");
         assertThat(happened("group online").toString()).contains("oradb", "ora_mnt", "web_mnt");
         assertThat(notes(rejoin)).anySatisfy(note -> assertThat(note)
-                .contains("vx-3 has back what was taken from it", "service group oradb", "collector"));
+                .contains("vx-3 has its services back", "service group oradb", "collector"));
     }
 
     @Test

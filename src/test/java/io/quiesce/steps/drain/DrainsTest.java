@@ -109,7 +109,7 @@ class DrainsTest {
 
     @Test
     void aRowIsReadAsItWasWrittenWithItsPercentageOrWithout() {
-        DrainRow silent = new DrainRow("dg/vol", "volume state", "NEEDSYNC", "not begun, or nobody says");
+        DrainRow silent = new DrainRow("dg/vol", "volume state", "NEEDSYNC", "not started, or no progress reported");
 
         assertThat(Json.write(silent)).doesNotContain("percent", "disk", "usedBy", "bytes");
         assertThat(Json.read("a row", Json.write(silent), DrainRow.class)).isEqualTo(silent);

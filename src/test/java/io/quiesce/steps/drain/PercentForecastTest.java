@@ -21,7 +21,7 @@ class PercentForecastTest {
     }
 
     private static DrainRow silent(String volume) {
-        return new DrainRow(volume, "volume state", "NEEDSYNC", "not begun, or nobody says");
+        return new DrainRow(volume, "volume state", "NEEDSYNC", "not started, or no progress reported");
     }
 
     private static Optional<Duration> forecast(SampledRows... looks) {

@@ -298,7 +298,7 @@ class CommandTurnsTest {
     void theSkipWarningMentionsNodesThatHadNoTurn() {
         nodes.when("go").answers(NO);
 
-        assertThat(skipping(next("atOnce", "2"))).endsWith("It was not sent to the nodes whose turn had not come.");
+        assertThat(skipping(next("atOnce", "2"))).endsWith("It was not sent to the remaining nodes.");
         assertThat(skipping(next("atOnce", "3"))).isEqualTo(CommandOrder.SKIPPING);
         assertThat(skipping(next("atOnce", "any"))).isEqualTo(CommandOrder.SKIPPING);
     }

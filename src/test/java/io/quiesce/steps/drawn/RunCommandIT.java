@@ -161,7 +161,7 @@ class RunCommandIT {
         runs.awaitTask(run, "Task_After");
         assertThat(notes(run))
                 .contains(
-                        "n2: 'look --gently' did not end as expected, and the run goes on: exit code 4: it is broken");
+                        "n2: 'look --gently' had an unexpected result, and the run continues: exit code 4: it is broken");
     }
 
     @Test

@@ -27,7 +27,7 @@ class ActsThatStayTest {
                                 new ActLine("Task_ActByCommand", "ceph osd set noout"),
                                 new ActLine("Task_StopOsds", "systemctl stop"),
                                 new ActLine("Task_OfAStack", "x"))))
-                .contains("Nothing takes back what these steps have done: Stop OSDs, Set noout");
+                .contains("These steps are not rolled back: Stop OSDs, Set noout");
     }
 
     @Test

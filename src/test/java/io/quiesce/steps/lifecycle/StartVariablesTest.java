@@ -69,8 +69,8 @@ class StartVariablesTest {
     void refusesARunbookIdThatMatchesNoOriginal(String runbook) {
         assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
                 .isInstanceOf(RequestRefused.class)
-                .hasMessageStartingWith("The runbook '" + runbook + "' is none of open-vstorage-health-check, ")
-                .hasMessageEndingWith(", nor by its id a copy of one of them, such as open-vstorage-health-check-….");
+                .hasMessageStartingWith("The runbook '" + runbook + "' is not one of open-vstorage-health-check, ")
+                .hasMessageEndingWith(", and its id does not mark it as a copy of one, such as open-vstorage-health-check-….");
     }
 
     @Test
@@ -142,7 +142,7 @@ class StartVariablesTest {
 
     @Test
     void refusesAReasonThatIsTooLongToKeep() {
-        refuses(RUNBOOK, Map.of("cluster", "c1", "reason", "x".repeat(2001)), "2001 characters, expected 2000");
+        refuses(RUNBOOK, Map.of("cluster", "c1", "reason", "x".repeat(2001)), "2001 characters, expected at most 2000");
     }
 
     /** The form does not check the format of the limit, so this message is the only feedback. */

@@ -47,12 +47,12 @@ class TimeWindowTest {
 
     @ParameterizedTest
     @CsvSource({
-        "tonight, '', notBefore' is 'tonight",
-        "25:00, '', notBefore' is '25:00",
+        "tonight, '', Start at (notBefore) is 'tonight",
+        "25:00, '', Start at (notBefore) is '25:00",
         "2027-01-10 14:59, '', within the next 31 days",
         "2027-02-10 15:01, '', within the next 31 days",
-        "02:00, 2027-01-11 02:00, days after notBefore",
-        "02:00, soon, notAfter' is 'soon"
+        "02:00, 2027-01-11 02:00, days after the start",
+        "02:00, soon, Latest start (notAfter) is 'soon"
     })
     void refuses(String notBefore, String notAfter, String words) {
         assertThatThrownBy(() -> TimeWindow.of(notBefore, notAfter, Instant.parse("2027-01-10T14:00:00Z")))

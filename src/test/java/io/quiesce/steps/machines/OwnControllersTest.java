@@ -166,7 +166,7 @@ class OwnControllersTest {
 
         assertThat(notToCut(E1))
                 .containsOnlyKeys(E1)
-                .containsValue("nothing proves yet that the BMC at https://bmc-e1 is its own. Cut the power of e1 by"
+                .containsValue("the BMC at https://bmc-e1 is not yet verified for this node. Cut the power of e1 by"
                         + " hand, and retry");
     }
 
@@ -178,7 +178,7 @@ class OwnControllersTest {
 
         assertThat(notToCut(E1).get(E1)).startsWith("the BMC at https://bmc-e1 belongs to m1.");
         assertThat(own.notToSwitchOn(List.of(E1), rack))
-                .containsEntry(E1, "the BMC at https://bmc-e1 belongs to m1, so a person has to switch e1 on");
+                .containsEntry(E1, "the BMC at https://bmc-e1 belongs to m1, so you must power e1 on manually");
     }
 
     @Test
@@ -190,7 +190,7 @@ class OwnControllersTest {
         rack.serves.put("m2", false);
 
         assertThat(notToCut(E1).get(E1))
-                .startsWith("its power is not cut from here. ")
+                .startsWith("Quiesce does not cut its power. ")
                 .endsWith(BmcCode.CONTRADICTED.text("m1", "https://bmc-m1", "m2"));
     }
 

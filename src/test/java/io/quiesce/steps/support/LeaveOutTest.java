@@ -42,7 +42,7 @@ class LeaveOutTest {
 
     @Test
     void isNeitherTheNodeOfTheRunNorEveryNode() {
-        assertThat(refusal("n2")).contains("The run is about the node 'n2', so it cannot be left out.");
+        assertThat(refusal("n2")).contains("The run targets the node 'n2', so it cannot be left out.");
         assertThat(LeaveOut.of("n1,n2,n3").refusal(CLUSTER, List.of()))
                 .hasValueSatisfying(why -> assertThat(why).startsWith("All nodes"));
     }
@@ -65,7 +65,7 @@ class LeaveOutTest {
         assertThat(hanging.values().get("state"))
                 .singleElement()
                 .asString()
-                .contains("its power is still on")
+                .contains("it is powered on")
                 .doesNotContain("off");
         assertThat(List.of(off, withoutBmc, hanging))
                 .as("findings that need another approval")

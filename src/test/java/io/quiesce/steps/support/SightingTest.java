@@ -29,10 +29,16 @@ class SightingTest {
     private static final Duration FIVE_MINUTES = Duration.ofMinutes(5);
 
     @Test
+    void aBootingNodeWaitsForSshOnlyIfItHasPower() {
+        assertThat(seen(CLOSED, new On()).notUp()).isEqualTo("powered on, waiting for SSH (its SSH port is closed)");
+        assertThat(seen(CLOSED, new Off()).notUp()).isEqualTo("its SSH port is closed and its power is off");
+    }
+
+    @Test
     void isDownWhenThePortIsClosedAndThePowerIsOff() {
         assertThat(seen(CLOSED, new Off()).isDown()).isTrue();
         assertThat(seen(NO_ROUTE, new Off()).isDown()).isTrue();
-        assertThat(seen(CLOSED, new Off()).state()).isEqualTo("down: its port is closed and its power is off");
+        assertThat(seen(CLOSED, new Off()).state()).isEqualTo("down: its SSH port is closed and its power is off");
     }
 
     @Test
@@ -54,7 +60,7 @@ class SightingTest {
 
     @Test
     void saysWhyItDoesNotAnswer() {
-        assertThat(seen(CLOSED, new On()).silence()).isEqualTo("its port is closed, but its power is still on");
+        assertThat(seen(CLOSED, new On()).silence()).isEqualTo("its SSH port is closed, but it is powered on");
         assertThat(seen(NO_ROUTE).silence()).isEqualTo("it does not answer: nothing was sent: no route");
         assertThat(seen(TIMED_OUT).answers()).isFalse();
         assertThat(seen(ANSWERS).answers()).isTrue();
@@ -83,7 +89,7 @@ class SightingTest {
 
         assertThat(seen(noWay).isDown()).isFalse();
         assertThat(seen(noWay, new Off()).isDown()).isTrue();
-        assertThat(seen(noWay, new On()).silence()).isEqualTo("there is no way to it, but its power is still on");
+        assertThat(seen(noWay, new On()).silence()).isEqualTo("there is no route to it, but it is powered on");
     }
 
     @Test
@@ -93,11 +99,11 @@ class SightingTest {
         assertThat(seen(hangs).presence()).isEqualTo(NodePresence.UNKNOWN);
         assertThat(seen(hangs).isOutOfReach()).isFalse();
         assertThat(seen(hangs).notDown(FIVE_MINUTES))
-                .startsWith("it is not known whether it is down")
+                .startsWith("its state is unknown")
                 .endsWith("n1 accepts connections and then says nothing");
         assertThat(seen(hangs, new Off()).isProvedOff()).isTrue();
         assertThat(seen(hangs, new On()).silence())
-                .isEqualTo("it accepts connections and says nothing, but its power is still on");
+                .isEqualTo("it accepts connections without responding, but it is powered on");
     }
 
     @Test
@@ -113,34 +119,33 @@ class SightingTest {
     @Test
     void saysWhichSideDisagrees() {
         assertThat(seen(CLOSED, new On()).notDown(FIVE_MINUTES))
-                .isEqualTo("its port is closed, but its power is still on (5 min after it was asked to go down)");
+                .isEqualTo("its SSH port is closed, but it is powered on (5 min after the shutdown request)");
         assertThat(seen(NO_ROUTE, new Changing(Towards.OFF)).notDown(FIVE_MINUTES))
                 .startsWith("it cannot be reached, but its power is not off yet (5 min");
         assertThat(seen(CLOSED, new Changing(Towards.ON)).notDown(FIVE_MINUTES))
-                .startsWith("its port is closed, but its power is being switched on (5 min");
+                .startsWith("its SSH port is closed, but it is powering on (5 min");
         assertThat(seen(CLOSED, new PowerUnknown("the BMC at https://bmc refused the login of 'adm' (401)"))
                         .notDown(FIVE_MINUTES))
-                .startsWith("its port is closed, but its power state could not be read: the BMC at https://bmc")
+                .startsWith("its SSH port is closed, but its power state could not be read: the BMC at https://bmc")
                 .contains("(401)");
     }
 
     @Test
     void tellsANodeThatAnswersFromOneThatCannotBeAsked() {
         assertThat(seen(ANSWERS).notDown(FIVE_MINUTES))
-                .isEqualTo("it still answers 5 min after it was asked to go down");
+                .isEqualTo("it still answers 5 min after the shutdown request");
         assertThat(seen(TIMED_OUT).notDown(FIVE_MINUTES))
-                .isEqualTo("it is not known whether it is down 5 min after it was asked to go down:"
-                        + " no answer within 10 s");
+                .isEqualTo("its state is unknown 5 min after the shutdown request: no answer within 10 s");
     }
 
     @Test
     void reportsEachState() {
         assertThat(seen(ANSWERS).state()).isEqualTo("up");
         assertThat(seen(CLOSED, new On()).presence()).isEqualTo(NodePresence.UP);
-        assertThat(seen(CLOSED, new On()).state()).isEqualTo("up: its port is closed, but its power is still on");
+        assertThat(seen(CLOSED, new On()).state()).isEqualTo("up: its SSH port is closed, but it is powered on");
         assertThat(seen(TIMED_OUT).state()).isEqualTo("in an unknown state: no answer within 10 s");
         assertThat(seen(CLOSED, new PowerUnknown("busy")).state())
-                .isEqualTo("in an unknown state: its port is closed, but its power state could not be read: busy");
+                .isEqualTo("in an unknown state: its SSH port is closed, but its power state could not be read: busy");
     }
 
     @Test

@@ -77,7 +77,7 @@ record PhaseTemplate(
                     "waitOutcome",
                     List.of("poll", "drain", "timeout"),
                     Map.of(),
-                    List.of(cost("What does it cost to go on too early?", WAITING))),
+                    List.of(cost("Risk of continuing early", WAITING))),
             new PhaseTemplate(
                     SERIES,
                     1,
@@ -92,7 +92,7 @@ record PhaseTemplate(
                     "checkOutcome",
                     List.of("gate", "monitoring plugin", "health"),
                     Map.of(),
-                    List.of(cost("What does it cost to skip it?", "Outcome"))));
+                    List.of(cost("Risk of skipping", "Outcome"))));
 
     private static StepInput cost(String label, String group) {
         return new StepInput(

@@ -84,7 +84,7 @@ record QuestionTemplate(
         } else if (name.equals("question")) {
             draft.field(binding, name, text(setting, "What is to be confirmed?", "The second person reads this."));
         } else if (name.equals("cost")) {
-            draft.field(binding, name, text(setting, "What does it cost?", "What can be lost by the forced choice."));
+            draft.field(binding, name, text(setting, "Risk", "What can be lost by the forced choice."));
         } else {
             draft.fixed(binding, name, setting.value());
         }

@@ -95,7 +95,7 @@ class PlainWordsIT extends StatusStory<ScriptedCeph> {
         assertThat(question.path("title").asText()).endsWith("ce-4 has not come up");
         assertThat(question.path("parts").toString())
                 .contains(
-                        "Look at the console",
+                        "Check the console",
                         "ceph is healthy",
                         "on ce-4, Ceph daemons are stopped",
                         "on ce-4, noout is set");

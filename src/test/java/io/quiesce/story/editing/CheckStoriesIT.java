@@ -201,7 +201,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
                 run.failsAt("Task_CheckByCommand", "Gate on db-2: sdb").because(StepFailureReason.CHECK_FAILED);
         assertThat(failed.shows("failure").path("text").asText()).contains("1 disk has failed.");
         assertThat(failed.shows("failure").path("command").asText()).isEqualTo("check-disks 'hosts'");
-        assertThat(run.page("questions").toString()).contains("hosts: the check “Gate” does not pass");
+        assertThat(run.page("questions").toString()).contains("hosts: the check “Gate” failed");
         failed.answer("retry");
         run.failsAt("Task_CheckByCommand").answer("skip");
         run.asks("Task_ConfirmForce").refuses("operator", "confirm").answerAs("approver", "refuse");

@@ -308,7 +308,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
                 .contains("does not know the variable 'patch'");
         assertThat(tryToStart(RUNBOOK, Map.of("node", "db-1", "patch", "apt upgrade"))
                         .message())
-                .contains("'patch' is 'apt upgrade', expected true or false");
+                .contains("Patch first (patch) is 'apt upgrade', expected true or false");
     }
 
     @Test

@@ -114,7 +114,7 @@ class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
                     .assertHas(BmcCode.CANNOT_TELL_OFF, ANY, "ovs-e1");
         }
         StoryRun.Question failure = stop.approve().failsAt("Task_WaitUntilDown", "ovs-e1");
-        assertThat(failure.shows("failure").toString()).contains("but its power is still on");
+        assertThat(failure.shows("failure").toString()).contains("but it is powered on");
         failure.answer("abandon");
         stop.endsLockedAt("End_ServerMayBeOff");
         stop.giveBack();

@@ -50,7 +50,7 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.findings().assertHas(RestartCode.NO_RECORD);
         StoryRun.Question approval = run.asks("Task_ApprovePlan");
-        assertThat(approval.shows("planView").toString()).contains("switch on and wait");
+        assertThat(approval.shows("planView").toString()).contains("power on and wait");
         approval.answer("reject");
 
         run.endsAt("End_PlanWasRejected");
@@ -63,7 +63,7 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.cutPower(NODE);
         StoryRun run = start(RESTART).approve();
         assertThat(run.asks(BY_HAND).shows("nodes").toString())
-                .contains("1 of 2 not there yet", NODE, "its power is off");
+                .contains("1 of 2 not ready yet", NODE, "its power is off");
         run.asks(BY_HAND).answer("wait");
         run.asks(BY_HAND);
 
@@ -124,13 +124,13 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
 
         StoryRun.Question failure = run.failsAt("Task_ForceOffNodes", NODE);
         assertThat(failure.shows("failure").toString())
-                .contains("nothing proves yet", "Cut the power of ovs-e1 by hand");
+                .contains("is not yet verified", "Cut the power of ovs-e1 by hand");
         hosts.cutPower(NODE);
         hosts.fix(NODE, Fault.HANGS_IN_BOOT);
         failure.answer("retry");
         run.endsAt(IS_BACK);
         assertThat(hosts.changes("force-off")).isEmpty();
-        assertThat(run.notes()).anyMatch(note -> note.contains("is proved to be its own"));
+        assertThat(run.notes()).anyMatch(note -> note.contains("is verified"));
     }
 
     @Test
@@ -142,7 +142,7 @@ class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
         run.force(BY_HAND, "force-off");
 
         StoryRun.Question failure = run.failsAt("Task_ForceOffNodes", NODE);
-        assertThat(failure.shows("failure").toString()).contains("could not be asked");
+        assertThat(failure.shows("failure").toString()).contains("could not be queried");
         failure.answer("skip");
         run.asks("Task_ResolveServices");
         run.abort();

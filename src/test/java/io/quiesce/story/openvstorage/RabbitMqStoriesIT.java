@@ -60,7 +60,7 @@ class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun.Question question = run.asks(DECIDE);
         assertThat(question.shows("rabbit").toString())
                 .contains("RabbitMQ runs on 2 of 3 masters", "\"tried\":\"twice\"");
-        question.refuses("operator", "force_boot", "No boot can be forced").answer(choice);
+        question.refuses("operator", "force_boot", "Cannot force a boot").answer(choice);
 
         run.passes(end);
         assertThat(hosts.changes("force-boot")).isEmpty();
@@ -112,8 +112,8 @@ class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(question.shows("rabbit").toString())
                 .contains(
                         last + " went down last",
-                        "It would go to " + next,
-                        last + " does not say whether its broker runs");
+                        "This would force " + next,
+                        last + " does not report whether its broker is running");
         question.answer("force_boot");
         StoryRun.Question confirmation = run.asks("Task_ConfirmForce");
         assertThat(confirmation.shows("force").toString()).contains(next, "is lost");
@@ -124,7 +124,7 @@ class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
 
         assertThat(run.asks(DECIDE).shows("rabbit").toString()).contains("RabbitMQ runs on 2 of 3 masters");
         assertThat(hosts.changes("force-boot")).containsExactly(next);
-        assertThat(run.notes()).anyMatch(note -> note.startsWith(next + ": the boot of RabbitMQ was forced"));
+        assertThat(run.notes()).anyMatch(note -> note.startsWith(next + ": RabbitMQ was force-booted"));
     }
 
     @ParameterizedTest

@@ -78,7 +78,7 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun run = start(RESTART);
 
         assertThat(run.asks("Task_ApprovePlan").shows("planView").toString())
-                .contains("start the virtual machines again", "by operator, which was broken off", "web01");
+                .contains("start the virtual machines again", "by operator, which was interrupted", "web01");
         run.findings().assertLacks(RestartCode.NO_RECORD);
         run.approve().endsAt(IS_BACK);
         assertThat(hosts.changes("vm-start")).containsExactly("web01");

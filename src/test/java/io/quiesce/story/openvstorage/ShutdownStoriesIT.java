@@ -519,7 +519,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
         assertNothingIsLeft(run, changes);
         assertThat(run.notes()).anyMatch(note -> note.contains("deleted"));
-        assertThat(run.notes().stream().anyMatch(note -> note.contains("it is waited for")))
+        assertThat(run.notes().stream().anyMatch(note -> note.contains("Waiting for it to complete")))
                 .as("that a node may still go off")
                 .isEqualTo(phase == Phase.POWER_OFF);
     }

@@ -304,7 +304,7 @@ class NotReadyStoriesIT extends BatteryStory {
         time.pass(Duration.ofSeconds(20));
 
         assertThat(hosts.ceph.changes()).isNotEmpty();
-        assertThat(site.notes()).anyMatch(note -> note.startsWith("ceph: An earlier tier is not done"));
+        assertThat(site.notes()).anyMatch(note -> note.startsWith("ceph: An earlier tier has not finished"));
     }
 
     @Test

@@ -165,7 +165,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         deploy("hosts-look", "");
 
         assertThat(tryToStart(SHUTDOWN, Map.of("planOnly", "maybe")).message())
-                .contains("'planOnly' is 'maybe', expected true or false");
+                .contains("Plan only (planOnly) is 'maybe', expected true or false");
         assertThat(tryToStart("hosts-look", PLAN_ONLY).message()).contains("'hosts-look' has no plan");
         assertThat(readOnly.active()).isEmpty();
     }

@@ -168,7 +168,7 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
         assertThat(hosts.changes())
                 .containsExactly("switch oradb vb-1", "halt batch", "switch oradb vb-2", "start batch");
         assertThat(run.notes()).anySatisfy(note -> assertThat(note)
-                .contains("vb-2 has not left; taken from it so far", "service group oradb", "batch"));
+                .contains("vb-2 has not left; stopped or moved so far", "service group oradb", "batch"));
     }
 
     @Test
@@ -269,7 +269,7 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
         run.approve().endsAt(BACK);
 
         assertThat(hosts.changes()).containsExactly("join vb-2");
-        assertThat(run.notes()).anyMatch(note -> note.startsWith("Nothing was put back on vb-2"));
+        assertThat(run.notes()).anyMatch(note -> note.startsWith("Nothing was restored on vb-2"));
     }
 
     @Test
@@ -368,7 +368,7 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
     private static StoryRun.Question refusalOf(StoryRun run) {
         StoryRun.Question failure = run.failsAt("Task_JoinCluster").because(VxvmFailureReason.REQUEST_REFUSED);
         assertThat(failure.shows("failure").toString())
-                .contains("protocol version out of range", "VCS calls the group cvm faulted");
+                .contains("protocol version out of range", "VCS reports the group cvm as faulted");
         return failure;
     }
 }

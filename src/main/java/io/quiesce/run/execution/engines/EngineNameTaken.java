@@ -7,8 +7,8 @@ public final class EngineNameTaken extends RuntimeException {
 
     EngineNameTaken(String name, String place) {
         super(
-                "The engine name '%s' (quiesce.work.engine) is taken: a living engine of this name works on the same database (%s)."
+                "The engine name '%s' (quiesce.work.engine) is taken: a running engine with this name uses the same database (%s)."
                                 .formatted(name, place)
-                        + " Two engines of one name would do each other's steps.");
+                        + " Two engines with the same name would run each other's steps.");
     }
 }

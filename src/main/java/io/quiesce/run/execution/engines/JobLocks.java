@@ -52,7 +52,7 @@ public final class JobLocks extends AbstractProcessEnginePlugin {
     public void postProcessEngineBuild(ProcessEngine built) {
         int freed = takeBack();
         if (freed > 0) {
-            log.warn("{} jobs that this engine held when it ended are free again", freed);
+            log.warn("Unlocked {} jobs that this engine held when it stopped", freed);
         }
     }
 

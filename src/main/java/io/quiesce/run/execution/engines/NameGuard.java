@@ -86,7 +86,7 @@ final class NameGuard implements AutoCloseable {
         }
         held = false;
         if (tryName()) {
-            log.warn("the session that guards the name of this engine broke, and is there again");
+            log.warn("the session that guards the name of this engine was lost and has reconnected");
         } else {
             String terminateFormer =
                     """

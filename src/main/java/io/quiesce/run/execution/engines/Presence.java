@@ -196,7 +196,7 @@ public final class Presence implements DisposableBean {
         try {
             rows.leave(name, incarnation);
         } catch (DataAccessException e) {
-            log.debug("the database does not learn that this engine ends", e);
+            log.debug("the shutdown of this engine could not be recorded in the database", e);
         }
         if (guard != null) {
             guard.close();

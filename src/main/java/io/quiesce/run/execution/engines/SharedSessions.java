@@ -6,7 +6,7 @@ public final class SharedSessions extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     SharedSessions() {
-        super("A pooler before the database lends out its sessions for one transaction only."
-                + " Two engines could then take each other's name.");
+        super("The database is behind a connection pooler in transaction mode. Two engines could then take each"
+                + " other's name.");
     }
 }

@@ -154,8 +154,8 @@ public final class ArakoonCensus {
         List<String> leaders = leaders(name, members, troubles.keySet());
         if (leaders.size() != 1) {
             String trouble = leaders.isEmpty()
-                    ? "follows a master that is not there"
-                    : "is one of several that lead: " + String.join(", ", leaders);
+                    ? "follows a missing master"
+                    : "is one of several masters: " + String.join(", ", leaders);
             members.forEach(member -> troubles.putIfAbsent(member, trouble));
         }
         boolean majority = new Quorum(members.size(), members.size() - troubles.size()).holds();
@@ -185,7 +185,7 @@ public final class ArakoonCensus {
 
     private Optional<String> troubleOfUnit(String name, String member) {
         if (cluster.node(member).isEmpty()) {
-            return Optional.of("is on no node of the inventory, so nobody asked it");
+            return Optional.of("is on no node of the inventory, so it was not checked");
         }
         NodeFacts answer = facts.get(member);
         if (answer == null) {
@@ -205,12 +205,12 @@ public final class ArakoonCensus {
     private Optional<String> troubleOfMember(String name, String member) {
         Optional<MemberState> state = state(name, member);
         return state.isEmpty()
-                ? Optional.of("could not be asked how it is: " + failure(answers.get(target(member))))
+                ? Optional.of("could not be queried: " + failure(answers.get(target(member))))
                 : state.filter(reported -> !reported.inStep()).map(MemberState::trouble);
     }
 
     private static String failure(@Nullable Reading<?> reading) {
-        return reading instanceof NotRead<?> failed ? failed.why() : "it was not asked";
+        return reading instanceof NotRead<?> failed ? failed.why() : "it was not queried";
     }
 
     private Target target(String node) {

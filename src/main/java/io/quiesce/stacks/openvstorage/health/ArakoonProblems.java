@@ -64,7 +64,7 @@ final class ArakoonProblems {
     }
 
     private static Problem outOfStep(ArakoonMember member, Subject subject, String master) {
-        String state = "out of step: the member " + member.trouble().orElseThrow();
+        String state = "out of sync: the member " + member.trouble().orElseThrow();
         return fault(member.node(), subject, state, "led by " + master)
                 .withMayPass(member.state().filter(MemberState::mayPass).isPresent());
     }

@@ -39,9 +39,9 @@ public final class NodeProblems {
         for (Target target : OpenVStorage.targets(answers.cluster())) {
             NodeAnswers ofNode = answers.nodes().get(target);
             if (ofNode == null) {
-                problems.add(unknown(target.node(), Subject.NODE, "not looked at", "an answer"));
+                problems.add(unknown(target.node(), Subject.NODE, "not checked", "an answer"));
             } else if (ofNode.basics() instanceof NotRead<NodeBasics> failed) {
-                String state = NodeReadings.isUnreadable(failed) ? "unreadable: " : "silent: ";
+                String state = NodeReadings.isUnreadable(failed) ? "unreadable: " : "not responding: ";
                 problems.add(unknown(target.node(), Subject.NODE, state + failed.why(), "an answer"));
             } else {
                 NodeBasics basics = ofNode.basics().orElseThrow();
@@ -75,7 +75,7 @@ public final class NodeProblems {
         if (facts.era() == ReleaseEra.UNKNOWN) {
             String state = facts.hasEtcd()
                     ? "of a release that keeps its configuration in etcd"
-                    : "of unknown release: neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there";
+                    : "of unknown release: found no ovs.json, arakoon_cacc.ini or ALBA unit";
             problems.add(unknown(node, Subject.NODE, state, "a known release of Open vStorage"));
         }
     }

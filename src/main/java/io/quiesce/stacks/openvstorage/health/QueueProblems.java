@@ -96,7 +96,7 @@ public final class QueueProblems {
                 owners.isEmpty() ? answers.cluster().name() : owners.get(0).node();
         String state = "growing from %d to %d messages"
                 .formatted(first.messages().get(queue), later.messages().get(queue));
-        return fault(where, new Subject(SubjectKind.QUEUE, queue), state, "worked off")
+        return fault(where, new Subject(SubjectKind.QUEUE, queue), state, "a shrinking queue")
                 .withRepairs(restarts(owners.isEmpty() ? consumers : owners, service))
                 .withMayPass(answers.apart().compareTo(GROWS_FOR) < 0);
     }

@@ -65,9 +65,9 @@ final class RabbitProblems {
     private void checkMaster(Target target) {
         Reading<RabbitState> reading = answers.byNode(NodeAnswers::rabbit).get(target);
         if (reading == null) {
-            problems.add(unknown(target.node(), Subject.RABBITMQ, "not looked at", "an answer"));
+            problems.add(unknown(target.node(), Subject.RABBITMQ, "not checked", "an answer"));
         } else if (reading instanceof NotRead<RabbitState> failed) {
-            problems.add(unknown(target.node(), Subject.RABBITMQ, "silent: " + failed.why(), "an answer"));
+            problems.add(unknown(target.node(), Subject.RABBITMQ, "not responding: " + failed.why(), "an answer"));
         } else {
             checkState(target, reading.orElseThrow());
         }
@@ -81,7 +81,7 @@ final class RabbitProblems {
                     .filter(member -> target(member).equals(Optional.of(target)))
                     .forEach(member -> answeringMembers.put(member, target));
             for (String alarm : answering.alarms()) {
-                problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm"));
+                problems.add(fault(node, Subject.RABBITMQ, "in alarm: " + alarm, "no alarm"));
             }
         } else if (state instanceof Down down) {
             problems.add(fault(
@@ -116,7 +116,7 @@ final class RabbitProblems {
     private void checkMissedMembers() {
         witnessesByMember(Answering::missed).forEach((member, witnesses) -> {
             if (target(member).flatMap(answers::rabbitState).isEmpty()) {
-                problems.add(fault(nodeName(member), DAEMON, "missed by " + String.join(", ", witnesses), "running"));
+                problems.add(fault(nodeName(member), DAEMON, "not seen by " + String.join(", ", witnesses), "running"));
             }
         });
     }
@@ -164,12 +164,12 @@ final class RabbitProblems {
         } else {
             Map<String, Set<String>> partitions = new TreeMap<>();
             views.values().forEach(view -> partitions.putAll(view.partitions()));
-            problems.add(splitCluster("partitioned by its own account: " + partitions));
+            problems.add(splitCluster("reporting a partition: " + partitions));
         }
     }
 
     private Problem splitCluster(String state) {
-        return fault(answers.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
+        return fault(answers.cluster().name(), Subject.RABBITMQ, state, "one cluster without partitions");
     }
 
     private List<Repair> remedy(List<Set<String>> sides) {
@@ -193,12 +193,12 @@ final class RabbitProblems {
         for (String member : answeringMembers.keySet()) {
             for (String other : answeringMembers.keySet()) {
                 if (!seesRunning(member, other)) {
-                    doubts.add(member + " misses " + other);
+                    doubts.add(member + " cannot see " + other);
                 }
             }
         }
         if (!doubts.isEmpty()) {
-            String state = "of two minds: " + String.join(", ", doubts);
+            String state = "inconsistent: " + String.join(", ", doubts);
             problems.add(splitCluster(state).withMayPass(true));
         }
     }

@@ -105,7 +105,7 @@ public final class ServiceProblems {
         Subject subject = Subject.service(name);
         Reading<ServiceStatus> reading = basics.daemons().get(name);
         if (reading == null) {
-            return Optional.of(unknown(target.node(), subject, "not looked at", "running"));
+            return Optional.of(unknown(target.node(), subject, "not checked", "running"));
         }
         if (reading instanceof NotRead<ServiceStatus> failed) {
             return Optional.of(unknown(target.node(), subject, "not known: " + failed.why(), "running"));

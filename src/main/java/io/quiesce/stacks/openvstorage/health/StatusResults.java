@@ -88,7 +88,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
             }
         }
         return problems.isEmpty()
-                ? report.as(OK, "Services, Arakoon, vPools and volumes work.")
+                ? report.as(OK, "Services, Arakoon, vPools and volumes are healthy.")
                 : report.advice("Run the health check, which starts what is down.")
                         .as(
                                 WARNING,
@@ -162,7 +162,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
                     ? report.as(OK, "The vPools have no volumes.")
                     : report.as(UNKNOWN, "No volume could be listed.");
         }
-        return report.as(hasEveryNodeAnswered && isListed ? CRITICAL : UNKNOWN, "No volume is seen running.");
+        return report.as(hasEveryNodeAnswered && isListed ? CRITICAL : UNKNOWN, "No running volume was found.");
     }
 
     private boolean isServed(String vpool) {

@@ -54,7 +54,7 @@ final class VPoolProblems {
         Reading<VPoolProbeOutcome> probe =
                 answers.probes().getOrDefault(target, Map.of()).get(vpool);
         if (probe instanceof NotRead<VPoolProbeOutcome> failed) {
-            problems.add(unknown(target.node(), subject(vpool), "not tried: " + failed.why(), "working"));
+            problems.add(unknown(target.node(), subject(vpool), "not tested: " + failed.why(), "working"));
         } else if (probe != null) {
             checkProbe(target.node(), vpool, probe.orElseThrow());
         } else {
@@ -95,10 +95,10 @@ final class VPoolProblems {
             problems.add(fault(node, subject(vpool), "hanging: " + hung.during(), "answering"));
         } else if (outcome instanceof VPoolProbeOutcome.ProbeStepFailed failed) {
             String state = "failing to " + failed.what() + ": " + failed.text();
-            problems.add(fault(node, subject(vpool), state, "made, written, removed"));
+            problems.add(fault(node, subject(vpool), state, "a successful create, write and delete"));
         }
         if (!outcome.remainingFiles().isEmpty()) {
-            String state = "there, or may be: " + String.join(", ", outcome.remainingFiles());
+            String state = "possibly left behind: " + String.join(", ", outcome.remainingFiles());
             problems.add(fault(node, new Subject(SubjectKind.PROBE_FILES, vpool), state, "removed"));
         }
     }

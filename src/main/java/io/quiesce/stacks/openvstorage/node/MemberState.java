@@ -57,7 +57,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         }
         Optional<Matcher> state = OutputLines.only(answer, STATE);
         if (state.isEmpty()) {
-            return new MemberState(PaxosStanding.UNREADABLE, true, text.isEmpty() ? "no word" : text);
+            return new MemberState(PaxosStanding.UNREADABLE, true, text.isEmpty() ? "no output" : text);
         }
         String line = state.get().group(state.get().group(1) == null ? 2 : 1);
         if (line.startsWith(MASTER_PREFIX)) {
@@ -76,7 +76,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         }
         // arakoon first fetches the member's configuration from the store; it exits if the store has no master
         return text.contains("MasterLookupResult")
-                ? "its configuration lies in the configuration store, which has no master (%s)".formatted(text)
+                ? "its configuration is in the configuration store, which has no master (%s)".formatted(text)
                 : "exit code " + answer.code() + ": " + text;
     }
 
@@ -108,9 +108,9 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         return switch (standing) {
             case LEADS -> "leads";
             case FOLLOWS -> "follows";
-            case CATCHES_UP -> "still catches up with the master (" + said + ")";
-            case SEEKS_A_MASTER -> "seeks a master (" + said + ")";
-            case UNKNOWN, UNREADABLE -> "does not say how it is: " + said;
+            case CATCHES_UP -> "is still catching up with the master (" + said + ")";
+            case SEEKS_A_MASTER -> "is looking for a master (" + said + ")";
+            case UNKNOWN, UNREADABLE -> "does not report its state: " + said;
         };
     }
 }

@@ -78,7 +78,7 @@ public final class ServiceStarter {
         }
         Reading<ServiceStatus> after = probe(repair);
         if (after instanceof NotRead<ServiceStatus> failed) {
-            return new NotRead<>("what came of it is not known: " + failed.why(), failed.result());
+            return new NotRead<>("the result is unknown: " + failed.why(), failed.result());
         }
         return new Read<>(outcome(after.orElseThrow(), output(result)));
     }

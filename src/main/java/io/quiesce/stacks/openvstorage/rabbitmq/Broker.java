@@ -69,10 +69,10 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
     /** Tells the operator why a person must decide about this broker, which is not known to run. */
     String obstacle(long starts) {
         if (isUnread()) {
-            return node.node() + " does not say whether its broker runs.";
+            return node.node() + " does not report whether its broker is running.";
         }
         return is(NotAllowed.class)
-                ? node.node() + " lets only others ask for its broker."
-                : "The broker of %s was started %d times and does not run.".formatted(node.node(), starts);
+                ? node.node() + " does not permit this login to query its broker."
+                : "The broker of %s was started %d times and is still not running.".formatted(node.node(), starts);
     }
 }

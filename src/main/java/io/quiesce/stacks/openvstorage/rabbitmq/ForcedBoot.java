@@ -93,7 +93,7 @@ public final class ForcedBoot {
                 .orElse("exit code " + exited.code());
         return new BootOutcome.BootRefused(
                 error.contains("could not recognise command")
-                        ? "this RabbitMQ does not know force_boot, which came with 3.4"
+                        ? "this RabbitMQ does not support force_boot, which needs 3.4 or later"
                         : "rabbitmqctl force_boot: " + error);
     }
 }

@@ -73,7 +73,7 @@ final class RabbitJsonDialect {
             String next = nodes.stream()
                     .filter(rest::startsWith)
                     .max(Comparator.comparingInt(String::length))
-                    .orElseThrow(() -> new Unreadable(WHAT, value.asText(), "names of members, one after the other"));
+                    .orElseThrow(() -> new Unreadable(WHAT, value.asText(), "a list of member names"));
             running.add(next);
             rest = rest.substring(next.length());
         }

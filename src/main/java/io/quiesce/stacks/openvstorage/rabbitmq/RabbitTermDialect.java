@@ -23,7 +23,7 @@ final class RabbitTermDialect {
         String term = inBrackets(text.replaceAll("[\\s']", ""), 0);
         Set<String> nodes = nodeNames(requiredValue(term, "nodes", text));
         if (!term.contains("{running_nodes,")) {
-            return new BrokerStopped("the answer has no running_nodes: the broker is stopped or still boots");
+            return new BrokerStopped("the answer has no running_nodes: the broker is stopped or still booting");
         }
         Set<String> running = nodeNames(requiredValue(term, "running_nodes", text));
         Map<String, Set<String>> partitions = new TreeMap<>();
@@ -77,7 +77,7 @@ final class RabbitTermDialect {
                 return term.substring(open + 1, i);
             }
         }
-        throw new Unreadable(WHAT, term, "brackets that close");
+        throw new Unreadable(WHAT, term, "balanced brackets");
     }
 
     /** Reads {@code {a,[…]},{b,[…]}}. */

@@ -103,7 +103,7 @@ public final class Comparison {
                 addHarmless(node, "node", "not up", "up");
             }
         } else if (reading == null) {
-            add(node, "node", "up", "not known: it was not looked at");
+            add(node, "node", "up", "unknown: not checked");
         } else if (reading instanceof NotRead<NodeFacts> silent) {
             addUnlessKnown(node, "node", wasUp ? "up" : "not in the record", silence(silent));
         } else if (wasUp) {
@@ -154,7 +154,7 @@ public final class Comparison {
         boolean mayRunSome = !facts.hasRole(OpenVStorage.BACKEND);
         Reading<MachineListing> reading = machines.get(target);
         if (reading == null && (mayRunSome || !ran.isEmpty())) {
-            add(node, "virtual machines", runningText(ran), "not known: they were not looked for");
+            add(node, "virtual machines", runningText(ran), "unknown: not checked");
         } else if (reading instanceof NotRead<MachineListing> silent) {
             add(node, "virtual machines", runningText(ran), "not known: " + silent.why());
         } else if (reading != null) {
@@ -176,7 +176,7 @@ public final class Comparison {
             if (other.isPresent()) {
                 addGuest(node, name, RUNNING, "running on " + other.get(), true);
             } else if (machine == null) {
-                addGuest(node, name, RUNNING, listed.libvirt() ? "not there" : "not there, nor is libvirt", false);
+                addGuest(node, name, RUNNING, listed.libvirt() ? "missing" : "missing, and so is libvirt", false);
             } else if (!runs) {
                 addGuest(node, name, RUNNING, machine.state().word(), false);
             }

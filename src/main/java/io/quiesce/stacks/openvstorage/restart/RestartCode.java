@@ -17,7 +17,7 @@ public enum RestartCode implements FindingCode {
             "data"),
     LEFT_ALONE("This restart leaves the node off. A later restart offers to bring it back."),
     BROUGHT_BACK(
-            "The node took no part in the last shutdown. This restart switches it on, and starts the guests that Quiesce stopped there. If somebody still works on it, reject this plan, and name the node under Leave out in a new run."),
+            "The node took no part in the last shutdown. This restart powers it on, and starts the guests that Quiesce stopped there. If somebody is still working on it, reject this plan, and name the node under Leave out in a new run."),
     CANNOT_BE_LEFT_OUT("A restart can leave out only nodes that do not answer."),
     AUTOSTART_RUNS_ELSEWHERE(
             "libvirt may start {vm} when this node boots, but a virtual machine of that name runs on {node}. Two copies can corrupt its disks. Stop it there first, or leave this node out.",
@@ -30,9 +30,9 @@ public enum RestartCode implements FindingCode {
             "The shutdown on battery ended before it had flushed {volumes|1 volume|# volumes}: {volumes}. If the nodes have lost power, keep all their disks: the last writes may be only on the owner and in its DTL.",
             "volumes"),
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
-    MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they come first if they are off now."),
+    MASTERS_STAYED_ON("The last shutdown could not confirm that these masters powered off, so they start first if they are off now."),
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
-    NO_BMC("The node has no BMC that switches it on: you are asked to press its button."),
+    NO_BMC("The node has no BMC that can power it on. You will be asked to power it on manually."),
     RESTORED_BEFORE(
             "The state that this plan uses was restored before, by {run}. Virtual machines that were stopped on"
                     + " purpose since then are started again.",
@@ -43,7 +43,7 @@ public enum RestartCode implements FindingCode {
             "machine"),
     UP_ALREADY("The node is {state} already. It is left alone.", "state"),
     PRESENCE_UNKNOWN(
-            "The node is {state}. It is switched on if that can be done, and waited for; then you are asked.", "state"),
+            "The node is {state}. Quiesce tries to power it on, and asks you if it does not come up.", "state"),
     BROKEN_OFF(
             "The shutdown of {time} was broken off. The virtual machines that ran then are started, also those"
                     + " that people have stopped since.",

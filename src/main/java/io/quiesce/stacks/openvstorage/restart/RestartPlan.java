@@ -161,11 +161,11 @@ public record RestartPlan(
     @Override
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
-        backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", PlannedPower.ON)));
+        backends.forEach(node -> acts.add(new PlannedAct(node, "power on, or wait until it is on", PlannedPower.ON)));
         for (int number = 1; number <= masters.size(); number++) {
-            acts.add(new PlannedAct(masters.get(number - 1), "switch on as master no. " + number, PlannedPower.ON));
+            acts.add(new PlannedAct(masters.get(number - 1), "power on as master no. " + number, PlannedPower.ON));
         }
-        extras.forEach(node -> acts.add(new PlannedAct(node, "switch on after the masters", PlannedPower.ON)));
+        extras.forEach(node -> acts.add(new PlannedAct(node, "power on after the masters", PlannedPower.ON)));
         leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
         machines.forEach(
                 machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));

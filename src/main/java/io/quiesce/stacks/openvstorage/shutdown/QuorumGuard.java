@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class QuorumGuard {
 
     private static final String NO_ARAKOON =
-            "No Arakoon cluster was found, so whether one keeps its majority is not known.";
+            "No Arakoon cluster was found, so quorum cannot be checked.";
 
     private QuorumGuard() {}
 

@@ -10,7 +10,7 @@ public enum RebootCode implements FindingCode {
             + " without them. If they cannot, guests on all nodes stall until the node is back."),
     LAST_BACKEND("No other node has a mounted disk of the backend, so no vPool would work without this one."),
     BACKEND_MISSING("{nodes&} {nodes|does|do} not answer, so the backend cannot spare another node.", "nodes"),
-    LAST_BROKER("No other broker of RabbitMQ answers. Without one, the services of all nodes stop."),
+    LAST_BROKER("No other RabbitMQ broker answers. Without one, the services of all nodes stop."),
     OLD_FAULT("{subject} has a fault already. The run neither repairs it nor waits for it.", "subject"),
     LEFT_OFF("An earlier run stopped {vms&} and did not finish. This run starts {vms|it|them} too.", "vms");
 

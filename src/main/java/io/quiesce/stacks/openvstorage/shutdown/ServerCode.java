@@ -6,27 +6,26 @@ import java.util.List;
 
 /** The findings about stopping one server while the cluster keeps working. */
 public enum ServerCode implements FindingCode {
-    BACKEND_NODE("This is a backend node: whether its backend can do without it is not checked, so it is not stopped"
-            + " from here."),
-    SECOND_COPY_UNKNOWN("Whether recent writes of other nodes have a second copy is not known: {reasons}.", "reasons"),
+    BACKEND_NODE("This is a backend node. Quiesce cannot check whether the backend tolerates its loss, so this"
+            + " runbook does not stop it."),
+    SECOND_COPY_UNKNOWN("Cannot verify that recent writes of other nodes have a second copy: {reasons}.", "reasons"),
     VMS_RUN(
-            "{vms|1 virtual machine runs|# virtual machines run} here ({vms}), and this run was told to stop"
-                    + " none.",
+            "{vms|1 virtual machine runs|# virtual machines run} here ({vms}), and this run is set not to stop any.",
             "vms"),
     OTHER_NODE_UNREAD(
-            "The node could not be checked: {reason}. If it is off, nothing on it needs the node; if it runs,"
-                    + " its volumes may.",
+            "The node could not be checked: {reason}. If it is off, nothing on it depends on the node being stopped;"
+                    + " if it is up, its volumes may.",
             "reason"),
     QUORUM_KEPT(
-            "Without {server}, more than half stay healthy in every Arakoon cluster: {counts}.", "server", "counts"),
+            "Without {server}, every Arakoon cluster keeps a healthy majority: {counts}.", "server", "counts"),
     QUORUM_AT_RISK("{reason}", "reason"),
     ARAKOON_TOO_OLD(
             "Arakoon is too old to say whether a member still catches up: {nodes}. Make sure that none was"
                     + " started lately.",
             "nodes"),
     ONLY_COPY(
-            "Nobody answers for {volumes}, so the only copy of recent writes of {volumes|1 volume|# volumes} may"
-                    + " be on {server}. Bring them back first.",
+            "No node reports on {volumes}, so the only copy of recent writes of {volumes|1 volume|# volumes} may be"
+                    + " on {server}. Bring them back first.",
             "server",
             "volumes"),
     ONLY_COPY_OWNERS_OFF(
@@ -68,7 +67,7 @@ public enum ServerCode implements FindingCode {
             "server",
             "uses"),
     OUTSIDE_CLIENT_USES_VOLUME(
-            "The machine {address} uses {volume} of {server} through another node. Stop what runs there first, or its disk goes away.",
+            "The client {address} uses {volume} of {server} through another node. Stop its workload first, or it loses its disk.",
             "address",
             "volume",
             "server"),

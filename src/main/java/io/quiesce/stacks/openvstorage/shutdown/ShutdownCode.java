@@ -7,26 +7,26 @@ import java.util.List;
 /** The findings about the nodes, virtual machines, Arakoon and RabbitMQ before a shutdown. */
 public enum ShutdownCode implements FindingCode {
     OFF_ALREADY(
-            "The node is off already: its port is closed and its power is off. It is left out, and nothing is stopped or flushed there."),
+            "The node is already powered off. It is left out, and nothing is stopped or flushed there."),
     FLUSHED_BEFORE("{volumes|1 volume was|# volumes were} flushed when this node went off: {volumes}.", "volumes"),
     UNVERIFIED(
             "{volumes|1 volume runs|# volumes run} on no node that is on, and {volumes|stays|stay} unverified: {volumes}. Waiting cannot save that data, so the shutdown goes on.",
             "volumes"),
     NOT_PROBED("The node was not checked."),
-    ETCD_RELEASE("Its configuration lies in etcd, as in the releases 2.7.0 to 2.7.2 of Open vStorage. Quiesce works"
-            + " with 2.6 and with later ones."),
-    UNKNOWN_RELEASE("Neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there: the release of Open vStorage is"
-            + " not known, so no command can be chosen."),
-    NO_MASTER("No node says that it is a master."),
-    NO_VIRSH("There is no virsh on the node: virtual machines could not be looked for."),
+    ETCD_RELEASE("Its configuration is in etcd, as in Open vStorage 2.7.0 to 2.7.2. Quiesce supports 2.6 and releases"
+            + " after 2.7.2."),
+    UNKNOWN_RELEASE("Found no ovs.json, arakoon_cacc.ini or ALBA unit. The Open vStorage release is unknown, so"
+            + " Quiesce cannot choose its commands."),
+    NO_MASTER("No node reports the master role."),
+    NO_VIRSH("There is no virsh on the node: virtual machines could not be listed."),
     NODE_UNREAD("The node could not be checked: {reason}.", "reason"),
     PROBE_UNREADABLE("One check of the node could not be read: {reason}.", "reason"),
-    LITTLE_SPACE("Only {freePercent}% of the root file system are free.", "freePercent"),
+    LITTLE_SPACE("Only {freePercent}% of the root file system is free.", "freePercent"),
     VPOOL_NOT_IN_INVENTORY(
             "The node serves the vPool {vpool}, which the inventory does not have: nothing of it is flushed.", "vpool"),
-    VMS_UNREAD("Whether virtual machines run is not known: {reason}.", "reason"),
-    ARAKOON_UNREAD("How the Arakoon members are is not known here: {reason}.", "reason"),
-    ARAKOON_OUT_OF_STEP("Not every member is in step; {troubles}.", "troubles"),
+    VMS_UNREAD("Cannot check for running virtual machines: {reason}.", "reason"),
+    ARAKOON_UNREAD("Cannot read the state of the Arakoon members on this node: {reason}.", "reason"),
+    ARAKOON_OUT_OF_STEP("Not every member is in sync; {troubles}.", "troubles"),
     SERVICES_DOWN("Not running: {services}.", "services"),
     VPOOL_STALE("The vPool {vpool} does not answer here.", "vpool"),
     VPOOL_NOT_MOUNTED("The vPool {vpool} is not mounted here.", "vpool"),
@@ -70,11 +70,11 @@ public enum ShutdownCode implements FindingCode {
             "volumes"),
     ARAKOON_WITHOUT_MASTER("The cluster has no master[; {troubles}].", "troubles"),
     RABBITMQ_UNREAD("RabbitMQ did not answer: {reason}.", "reason"),
-    RABBITMQ_STOPPED("The broker of RabbitMQ is stopped: {reason}", "reason"),
+    RABBITMQ_STOPPED("The RabbitMQ broker is stopped: {reason}", "reason"),
     RABBITMQ_DOWN("RabbitMQ is down: {reason}", "reason"),
-    RABBITMQ_NOT_ALLOWED("RabbitMQ could not be asked: {reason}", "reason"),
+    RABBITMQ_NOT_ALLOWED("RabbitMQ could not be queried: {reason}", "reason"),
     RABBITMQ_PARTITIONED("RabbitMQ is partitioned: {partitions}.", "partitions"),
-    RABBITMQ_MISSES_NODES("RabbitMQ misses {nodes}.", "nodes"),
+    RABBITMQ_MISSES_NODES("RabbitMQ cannot see {nodes}.", "nodes"),
     RABBITMQ_ALARM("RabbitMQ has an alarm: {alarms}.", "alarms");
 
     private final FindingTemplate template;

@@ -8,33 +8,33 @@ import java.util.List;
 public enum VPoolCode implements FindingCode {
     POOL_UNLISTED("No node could list the volumes of this vPool: what lies in it is not known."),
     TOO_OLD_TO_LIST_CLIENTS(
-            "Whether other machines use this vPool over the network is not known: the installed volumedriver client"
-                    + " cannot list connections. Make sure that none does, or its disks go away."),
+            "Cannot check this vPool for network clients: the installed volumedriver client cannot list connections."
+                    + " Make sure that there are none, or they will lose their disks."),
     CLIENTS_UNREAD(
-            "Whether other machines use {vpool} through this node is not known: {reason}. Make sure that none does.",
+            "Cannot check for clients that use {vpool} through this node: {reason}. Make sure that there are none.",
             "vpool",
             "reason"),
     NODE_UNLISTED("The volumes of the node could not be listed: {reason}.", "reason"),
     NFS_UNREAD(
-            "Whether other machines use its storage over NFS is not known: {reason}. Make sure that none does.",
+            "Cannot check for NFS clients: {reason}. Make sure that there are none.",
             "reason"),
     POOL_FAULT("The volumes of {vpool} could not be listed here ({state}): {reason}", "vpool", "state", "reason"),
     OWNER_IS_SILENT(
-            "How {volumes|1 volume is|# volumes are} stays unknown, since {nodes} did not answer and may own"
+            "{volumes|1 volume is|# volumes are} in an unknown state, since {nodes} did not answer and may own"
                     + " {volumes|it|them}: {volumes}",
             "volumes",
             "nodes"),
     CANNOT_BE_FLUSHED("{volumes|1 volume|# volumes} cannot be flushed, {state}: {volumes}", "volumes", "state"),
-    DTL_LAGS("The distributed transaction log is not in step: {volumes}.", "volumes"),
+    DTL_LAGS("The distributed transaction log is not in sync: {volumes}.", "volumes"),
     OUTSIDE_CLIENTS(
-            "Other machines use its storage over the network: {clients}. Stop what runs there first, or its disks"
-                    + " go away.",
+            "Clients use its storage over the network: {clients}. Stop their workloads first, or they will lose their"
+                    + " disks.",
             "clients"),
     OLD_SNAPSHOTS("Snapshots of earlier runs were left behind: {snapshots}.", "snapshots"),
     LEFT_OUT(
-            "This vPool is left out: its {volumes|1 volume is|# volumes are} not flushed, and the nodes go off"
-                    + " all the same. What was written there last is only on these nodes. If one of them does not come"
-                    + " back, that data is lost. An approver who did not start the run has to agree to this.",
+            "This vPool is left out: its {volumes|1 volume is|# volumes are} not flushed, and the nodes are powered"
+                    + " off anyway. Its latest writes exist only on these nodes. If one of them does not come back,"
+                    + " that data is lost. An approver who did not start the run has to agree to this.",
             "volumes");
 
     private final FindingTemplate template;

@@ -33,7 +33,7 @@ public sealed interface MachineStart {
             return Optional.of("is %s, so it cannot be started".formatted(notOff.state.word()));
         }
         if (this instanceof MachineGone) {
-            return Optional.of("is not there any more");
+            return Optional.of("no longer exists");
         }
         if (this instanceof LibvirtRefused refused) {
             return Optional.of("was not started: " + refused.said);

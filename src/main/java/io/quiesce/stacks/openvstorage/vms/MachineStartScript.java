@@ -73,7 +73,7 @@ final class MachineStartScript {
         }
         if (code == KILLED) {
             String why = "libvirt did not finish the start within " + PATIENCE.toSeconds() + " s";
-            return new NotRead<>(why + "; the machine is " + state.word(), exited);
+            return new NotRead<>(why + "; the guest is " + state.word(), exited);
         }
         if (code == 0) {
             return new Read<>(new MachineStart.Fell(state));

@@ -50,7 +50,7 @@ public record ClusterMode(boolean configd, CvmRole role, Optional<String> master
         boolean enabled = mode.group(1).equals("enabled");
         boolean omitsCluster = mode.group(2) == null && mode.group(3) == null;
         if (enabled && (omitsCluster || !section.ok())) {
-            throw printed.lacks("what an enabled vxconfigd says of the cluster, but it ended with " + section.code());
+            throw printed.lacks("the cluster state from an enabled vxconfigd, but it ended with " + section.code());
         }
         CvmRole role = mode.group(3) == null ? CvmRole.OUT : role(printed, mode.group(3));
         if (role != CvmRole.OUT && !details.containsKey("master")) {

@@ -54,7 +54,7 @@ public record Membership(
         return switch (state) {
             case MEMBER -> "a member";
             case JOINING -> "joining";
-            case ABORTING -> "being thrown out (cluster aborting)";
+            case ABORTING -> "being evicted (cluster aborting)";
             case OUT -> "out of the cluster";
         };
     }

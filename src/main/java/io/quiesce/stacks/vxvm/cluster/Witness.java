@@ -31,7 +31,7 @@ public record Witness(String name, Member view) {
             return Optional.of("vxconfigd is disabled on " + name);
         }
         if (view.actor() == Actor.VCS && view.ports().members().isEmpty()) {
-            return Optional.of(name + " shows no port of GAB");
+            return Optional.of(name + " shows no GAB port");
         }
         return Optional.empty();
     }
@@ -101,13 +101,13 @@ public record Witness(String name, Member view) {
             return Optional.of(hosts(membership.leavers()) + " is leaving");
         }
         if (membership.switchingMaster()) {
-            return Optional.of("the master role is being handed on");
+            return Optional.of("the master role is being transferred");
         }
         if (view.fencing()) {
             return Optional.of("a node is being fenced out");
         }
         if (membership.isMember() && view.mode().configd()) {
-            return view.mode().activity().map(activity -> "vxconfigd of %s is at work (%s)".formatted(name, activity));
+            return view.mode().activity().map(activity -> "vxconfigd on %s is busy (%s)".formatted(name, activity));
         }
         return Optional.empty();
     }

@@ -50,7 +50,7 @@ public record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** Describes how many of the required witnesses are fit, and why the others are not. */
     public String shortfall(int members) {
-        String heard = "%d of the %d members that are needed can bear it out".formatted(fit.size(), needed(members));
+        String heard = "%d of the %d required members can confirm it".formatted(fit.size(), needed(members));
         return excuses.isEmpty() ? heard : heard + ": " + String.join("; ", excuses);
     }
 
@@ -82,7 +82,7 @@ public record Witnesses(List<Witness> fit, List<String> excuses) {
         for (Witness witness : witnesses) {
             Set<Integer> strangers = witness.strangers();
             if (!strangers.isEmpty()) {
-                return Optional.of("%s counts a member that its node map does not call joined (%s)"
+                return Optional.of("%s counts a member that its node map does not list as joined (%s)"
                         .formatted(witness.name(), witness.hosts(strangers)));
             }
         }

@@ -51,7 +51,7 @@ final class ClusterFindings {
         for (Node each : cluster.nodes()) {
             Reading<Member> look = looks.get(each.name());
             if (look == null) {
-                silent.put(each.name(), "it was not looked at");
+                silent.put(each.name(), "it was not checked");
             } else if (look instanceof NotRead<Member> failed) {
                 silent.put(each.name(), failed.why());
             } else {

@@ -7,21 +7,21 @@ import java.util.List;
 /** The findings about a node that is to join the cluster. */
 public enum JoinCode implements FindingCode {
     DISKS_PAUSE("While the node joins, no node can use the shared disks. That usually takes seconds."),
-    NO_MEMBER("No member was seen: the node would start a cluster of its own, beside one that nobody sees perhaps."),
-    JOINED_BY_ITSELF("The node is a member. All that is left to do is to put back what was taken."),
+    NO_MEMBER("No member was found. The node would form its own cluster, which risks a split brain."),
+    JOINED_BY_ITSELF("The node is a member. Only its services remain to be restored."),
     MEMBER_ALREADY("The node is a member already."),
-    BY_VCS("VCS controls CVM here: it is asked to bring its group online."),
+    BY_VCS("VCS controls CVM here: the run brings the CVM group online."),
     VCS_STARTS_FIRST("VCS does not run here: it is started first, and brings online what its AutoStartLists name."),
-    SERVICEGUARD("Serviceguard controls CVM here: it starts the node itself, and nobody may act behind its back."),
-    ACTOR_UNCLEAR("VCS is installed and does not answer, or does not control CVM: it is not clear who may let the node"
-            + " join."),
+    SERVICEGUARD("Serviceguard controls CVM here: the node must be started through Serviceguard."),
+    ACTOR_UNCLEAR("VCS is installed and does not answer, or does not control CVM: Quiesce cannot tell how to join the"
+            + " node safely."),
     MONITOR_ONLY_ON_MEMBERS(
-            "No cluster monitor is seen here, but one is on the members: it is not clear who may let the node"
-                    + " join."),
-    WITHOUT_MONITOR("No cluster monitor controls CVM here: vxclustadm startnode is called itself."),
-    CVM_FROZEN("The group has to come online and is frozen. Ask who froze it, and let it be unfrozen first."),
-    LAST_REASON("The node is out of the cluster. The last reason that it keeps is '{reason}'.", "reason"),
-    NOT_IN_SYSTEM_LIST("The group may not run on {host}: it is not in its list of systems.", "host");
+            "No cluster monitor was found here, but the members have one: Quiesce cannot tell how to join the node"
+                    + " safely."),
+    WITHOUT_MONITOR("No cluster monitor controls CVM here: vxclustadm startnode is called directly."),
+    CVM_FROZEN("The group must come online but is frozen. Ask who froze it, and have it unfrozen first."),
+    LAST_REASON("The node is out of the cluster. Last leave reason: '{reason}'.", "reason"),
+    NOT_IN_SYSTEM_LIST("The group cannot run on {host}: that system is not in its SystemList.", "host");
 
     private final FindingTemplate template;
 

@@ -87,7 +87,7 @@ public final class JoinProof {
         String reason = view.membership().reason();
         Optional<ServiceGroup> cvm = view.cvmGroup();
         if (cvm.filter(group -> group.isMoving(host)).isPresent()) {
-            return new JoinPending("VCS is at the group " + cvm.get().name());
+            return new JoinPending("VCS is working on the group " + cvm.get().name());
         }
         if (cvm.filter(group -> group.flags(host).contains("FAULTED")).isPresent()) {
             return new NotAdmitted(JoinSentences.cvmFaulted(reason, cvm.get().name()));
@@ -123,7 +123,7 @@ public final class JoinProof {
         Optional<ServiceGroup> cvm = view.cvmGroup().filter(group -> group.isMoving(host));
         if (cvm.isPresent()) {
             // VCS refuses to start dependent groups until the CVM group is online
-            return Optional.of("VCS is still at the group " + cvm.get().name());
+            return Optional.of("VCS is still working on the group " + cvm.get().name());
         }
         ClusterMode mode = view.mode();
         if (!mode.configd()) {
@@ -143,7 +143,7 @@ public final class JoinProof {
         all.add(new Witness("the node", view));
         Optional<String> disagreement = Witnesses.disagreement(all);
         if (disagreement.isPresent()) {
-            return new JoinUnproven("The members disagree about who is one: " + disagreement.get());
+            return new JoinUnproven("The members disagree about the membership: " + disagreement.get());
         }
         List<String> denying = Witness.names(all, witness -> witness.showsNoCvmOn(host));
         return denying.isEmpty() ? new Joined() : new JoinUnproven(JoinSentences.cvmDoesNotRun(denying));

@@ -10,7 +10,7 @@ final class JoinSentences {
     private JoinSentences() {}
 
     static String cvmFaulted(String reason, String group) {
-        return "%sVCS calls the group %s faulted here until a person clears that"
+        return "%sVCS reports the group %s as faulted here until you clear the fault"
                 .formatted(reason.isEmpty() ? "" : reason + "; ", group);
     }
 

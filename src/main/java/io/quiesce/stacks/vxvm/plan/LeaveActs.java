@@ -23,7 +23,7 @@ public final class LeaveActs {
     public static List<PlannedAct> of(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>(haltingActs(plan, applications));
-        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait).doneBy("sampleOpenVolumes"));
+        acts.add(new PlannedAct(node, "wait until no shared volume is in use").ofKind(StepKind.wait).doneBy("sampleOpenVolumes"));
         for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point())
                     .sending(() -> Mounts.primaryLine(primary.point())).doneBy("unmountFileSystems"));
@@ -37,7 +37,7 @@ public final class LeaveActs {
         }
         boolean isByVcs = plan.actor() == Actor.VCS;
         String how = isByVcs ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
-        acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how))
+        acts.add(new PlannedAct(node, "leave the cluster%s".formatted(how))
                 .doneBy("leaveCluster")
                 .asIrreversible()
                 .sending(() -> isByVcs

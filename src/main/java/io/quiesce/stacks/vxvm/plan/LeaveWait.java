@@ -35,18 +35,18 @@ public final class LeaveWait {
             reconfiguration(plan, witness).ifPresent(reasons::add);
             witness.view().vcs().ifPresent(vcs -> addVcsTroubles(plan, vcs, reasons));
             for (RecoveryTask task : witness.view().tasks()) {
-                reasons.add("a volume task runs on %s: %s".formatted(witness.name(), task.description()));
+                reasons.add("a volume task is running on %s: %s".formatted(witness.name(), task.description()));
             }
         }
         return reasons.isEmpty()
-                ? "Nobody can say what the leave waits for: no shared volume is open on the node, and nothing else is going on."
-                : "The leave waits: " + String.join("; ", reasons) + ".";
+                ? "The cause of the delay is unknown: no shared volume is open on the node, and no other operation is running."
+                : "The leave is waiting: " + String.join("; ", reasons) + ".";
     }
 
     /** Adds each open volume and its holders, as in {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
     private static void addOpenVolumes(Reading<Openness> openness, Set<String> reasons) {
         if (openness instanceof NotRead<Openness> failed) {
-            reasons.add("which shared volumes are open on the node cannot be read: " + failed.why());
+            reasons.add("cannot list the open shared volumes on the node: " + failed.why());
             return;
         }
         Openness volumes = openness.orElseThrow();

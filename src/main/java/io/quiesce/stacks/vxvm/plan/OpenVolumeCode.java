@@ -6,15 +6,14 @@ import java.util.List;
 
 /** The findings about the open volumes and the mounts of a leaving node. */
 public enum OpenVolumeCode implements FindingCode {
-    KERNEL_OPENER("The volume is open and nobody was found who holds it: kernel opener unknown. Waiting does not close"
-            + " it."),
-    UNREADABLE("Which shared volumes are open here could not be read: {reason}.", "reason"),
+    KERNEL_OPENER("The volume is open but no process holds it: kernel opener unknown. Waiting does not close it."),
+    UNREADABLE("Cannot list the open shared volumes: {reason}.", "reason"),
     GROUPS_MISSING("{read} of {listed} shared disk groups were read volume by volume.", "read", "listed"),
     HELD_BY("The volume is open: {holders}.", "holders"),
     USED_BY_PROGRAMS(
             "{programs|A program uses|# programs use} the volume: {programs}. The node does not leave before"
-                    + " {programs|it has|they have} let go. The run stops only the service groups and applications of this"
-                    + " plan: stop any other program yourself.",
+                    + " {programs|it has|they have} closed it. The run stops only the service groups and"
+                    + " applications of this plan: stop any other program yourself.",
             "programs"),
     HELD_BY_EXPORT(
             "No run lets go of the {holder}: unexport it while the run drains, or its file system cannot be"
@@ -47,8 +46,8 @@ public enum OpenVolumeCode implements FindingCode {
                     + " mount --make-rprivate on the bind mount that contains it, unmount the copy, and start again.",
             "mountPoint"),
     UNMOUNTED_BY_RUN(
-            "The {checkpoint|checkpoint|file system}[ {checkpoint}] at {mountPoint} is in no group of VCS: the"
-                    + " run unmounts it.",
+            "The {checkpoint|checkpoint|file system}[ {checkpoint}] at {mountPoint} is not managed by VCS: the run"
+                    + " unmounts it.",
             "mountPoint",
             "checkpoint"),
     UNLOCKED(
@@ -58,7 +57,7 @@ public enum OpenVolumeCode implements FindingCode {
             "checkpoint"),
     UNUSABLE_KEY(
             "The {checkpoint|checkpoint|file system}[ {checkpoint}] at {mountPoint} is locked with a key that is"
-                    + " not known or cannot be given.",
+                    + " unknown or unusable.",
             "mountPoint",
             "checkpoint"),
     FOREIGN_KEY(
@@ -75,8 +74,8 @@ public enum OpenVolumeCode implements FindingCode {
             "mountPoint",
             "successor"),
     PRIMARY_NOT_NEEDED(
-            "The node is the primary of the file system at {mountPoint}, which VCS has mounted nowhere else:"
-                    + " nobody has to take that over.",
+            "The node is the primary of the file system at {mountPoint}, which VCS has mounted nowhere else: no new"
+                    + " primary is needed.",
             "mountPoint");
 
     private final FindingTemplate template;

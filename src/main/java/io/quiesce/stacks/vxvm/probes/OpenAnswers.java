@@ -117,7 +117,7 @@ final class OpenAnswers {
 
     private Optional<String> doubtInsideCluster(List<String> shared) {
         if (!mode.configd()) {
-            return Optional.of("vxconfigd is not enabled, so nothing tells which volumes are open");
+            return Optional.of("vxconfigd is not enabled, so open volumes cannot be listed");
         }
         if (mode.role() == CvmRole.OUT) {
             return Optional.of("vxclustadm says that the node is in the cluster, vxdctl that it is not");
@@ -125,7 +125,7 @@ final class OpenAnswers {
         List<String> disabled = DiskGroup.disabledSharedNames(groups);
         if (!disabled.isEmpty()) {
             return Optional.of("the disk groups " + String.join(", ", disabled)
-                    + " are disabled here, so nothing tells which of their volumes are open");
+                    + " are disabled here, so their open volumes cannot be listed");
         }
         return part("dgs").ok() && shared.isEmpty()
                 ? Optional.of("the node is in the cluster, and yet it lists no shared disk group")

@@ -52,8 +52,8 @@ public record MembershipResults(
                 results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
                         .node(node, "not restored")
                         .remedy(new Remedy(rejoin, node))
-                        .advice("Put back the groups, mounts and applications that its leave took.")
-                        .as(WARNING, "%s is a member, but what a leave took from it is not back.".formatted(node)));
+                        .advice("Restore the groups, mounts and applications that were stopped or moved for its leave.")
+                        .as(WARNING, "%s is a member, but its services have not been restored.".formatted(node)));
             }
         });
         return results;

@@ -96,7 +96,7 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
                 ? Optional.empty()
                 : Optional.of(new CheckReport("Resynchronisation", cluster)
                         .remedy(new Remedy(assessRecovery, null))
-                        .advice("Wait until the mirrors agree.")
+                        .advice("Wait until the mirrors are in sync.")
                         .as(WARNING, named(volumes) + " waiting for a resynchronisation to end."));
     }
 

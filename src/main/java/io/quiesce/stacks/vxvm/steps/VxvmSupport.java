@@ -149,7 +149,7 @@ public final class VxvmSupport implements StackSupport {
     public Optional<String> pointOfNoReturnOf(String runId) {
         LeaveRecord record = records.getObject().of(runId);
         return record.isPastReturn()
-                ? Optional.of(record.node() + " had been asked to leave the cluster, and may be leaving still")
+                ? Optional.of(record.node() + " had been asked to leave the cluster, and may still be leaving")
                 : Optional.empty();
     }
 

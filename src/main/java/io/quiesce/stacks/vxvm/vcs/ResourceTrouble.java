@@ -22,7 +22,7 @@ public record ResourceTrouble(String resource, String system, String state) {
     /** Describes the trouble as a clause for a longer sentence. */
     public String clause() {
         return AttributeTable.isKnownFlag(state)
-                ? "VCS has given up on %s on %s (%s)".formatted(resource, system, state)
+                ? "VCS needs manual intervention for %s on %s (%s)".formatted(resource, system, state)
                 : "VCS says that %s on %s is %s".formatted(resource, system, state);
     }
 }

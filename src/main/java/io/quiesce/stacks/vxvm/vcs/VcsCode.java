@@ -6,13 +6,13 @@ import java.util.List;
 
 /** The findings about VCS and its service groups. */
 public enum VcsCode implements FindingCode {
-    CVM_FROZEN("The group has to go offline and is frozen. Ask who froze it, and let it be unfrozen first."),
+    CVM_FROZEN("The group must go offline but is frozen. Ask who froze it, and have it unfrozen first."),
     CVM_MOVING("The group is going online or offline here already."),
-    FROZEN("The group has to stop and is frozen. Ask who froze it, and let it be unfrozen first."),
+    FROZEN("The group must stop but is frozen. Ask who froze it, and have it unfrozen first."),
     PROGRAMS_AND_MOUNTS(
             "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still"
                     + " use what is mounted (they get I/O errors and may lose data)."),
-    HALTED_AFTER_DRAIN("The group is stopped only after the drain, for a group that mounts file systems requires it."),
+    HALTED_AFTER_DRAIN("The group is stopped only after the drain, because a group that mounts file systems requires it."),
     OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
     NOBODY_TAKES_OVER("The group is taken offline and will run nowhere: no remaining member can take it over."),
     CLUSTER_SERVICE_STAYS(
@@ -31,14 +31,14 @@ public enum VcsCode implements FindingCode {
                     + " would do nothing.",
             "flags"),
     CVM_HAS_MOUNTS(
-            "The group is CVM and has mounted {points} too, as for Oracle RAC: VCS would unmount by force as the"
-                    + " node leaves. Take these resources offline on this node one by one (hares -offline), those that"
-                    + " depend on them first, and start again.",
+            "The CVM group also mounts {points}, as for Oracle RAC: VCS would unmount by force as the node leaves."
+                    + " Take these resources offline on this node one by one (hares -offline), those that depend on"
+                    + " them first, and start again.",
             "points"),
     CVM_HAS_PROGRAMS(
             "The group is CVM and holds other resources too ({types}): VCS stops them as the node leaves.", "types"),
     MOVING("The group is going online or offline here just now ({flags}).", "flags"),
-    STATE_UNKNOWN("Whether the group runs here is not known ({flags}).", "flags"),
+    STATE_UNKNOWN("The state of the group on this node is unknown ({flags}).", "flags"),
     SWITCHED_TO("The group is switched to {system}.", "system"),
     FOLLOWS_CHILDREN(
             "The group depends on {children}. It goes offline first, and starts on {system} after that move.",
@@ -68,10 +68,10 @@ public enum VcsCode implements FindingCode {
             "VCS stops this group's programs and unmounts in one operation, so the run cannot remove {points} in"
                     + " between. Unmount that by hand, and start again.",
             "points"),
-    KEEPS_RUNNING_ON("The group is taken offline here and goes on running on {systems}.", "systems"),
+    KEEPS_RUNNING_ON("The group is taken offline here and keeps running on {systems}.", "systems"),
     GIVEN_UP(
-            "VCS has given up on this resource on {system} ({state}): it refuses requests until a person has"
-                    + " cleared that.",
+            "VCS needs manual intervention for this resource on {system} ({state}): it refuses requests until you"
+                    + " clear that state.",
             "system",
             "state"),
     UNKNOWN_FLAG(
@@ -83,12 +83,11 @@ public enum VcsCode implements FindingCode {
                     + " DisableClusStop or PromptClusStop.",
             "value"),
     ENGINE_SHUTDOWN_PROMPTS(
-            "EngineShutdown is {value}: this run never sends hastop, but whoever stops VCS later is asked by it,"
-                    + " and a script hangs.",
+            "EngineShutdown is {value}: this run never sends hastop, but a later hastop will prompt for confirmation,"
+                    + " which hangs a script.",
             "value"),
     ENGINE_SHUTDOWN_REFUSES(
-            "EngineShutdown is {value}: this run never sends hastop, but whoever stops VCS later is refused by"
-                    + " it.",
+            "EngineShutdown is {value}: this run never sends hastop, but a later hastop will be refused.",
             "value");
 
     private final FindingTemplate template;

@@ -59,7 +59,7 @@ class PresenceIT {
 
         assertThatThrownBy(shared::mustHaveWholeSessions)
                 .isInstanceOf(SharedSessions.class)
-                .hasMessageContaining("for one transaction only");
+                .hasMessageContaining("in transaction mode");
         assertThatCode(whole::mustHaveWholeSessions).doesNotThrowAnyException();
         whole.close();
         one.destroy();

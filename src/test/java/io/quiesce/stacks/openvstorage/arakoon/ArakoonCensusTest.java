@@ -109,7 +109,7 @@ class ArakoonCensusTest {
     void aMasterThatWasNotAskedIsAnUnhealthyMember() {
         nodes.remove("m3");
 
-        assertThat(trouble("m3")).contains("was not asked");
+        assertThat(trouble("m3")).contains("was not queried");
         assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
     }
 
@@ -161,7 +161,7 @@ class ArakoonCensusTest {
     void aMemberThatIsNotInTheInventoryIsNotHealthy() {
         configured("ovsdb", "m1", "m2", "x3");
 
-        assertThat(trouble("x3")).isEqualTo("is on no node of the inventory, so nobody asked it");
+        assertThat(trouble("x3")).isEqualTo("is on no node of the inventory, so it was not checked");
         assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
     }
 
@@ -185,7 +185,7 @@ class ArakoonCensusTest {
     void aMemberThatIsCatchingUpIsNotHealthy() {
         reportsState("m3", Fixtures.CATCHES_UP);
 
-        assertThat(trouble("m3")).isEqualTo("still catches up with the master (Slave_discovered_other_master)");
+        assertThat(trouble("m3")).isEqualTo("is still catching up with the master (Slave_discovered_other_master)");
         assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
         assertThat(cluster("ovsdb").quorumWithout("m2").holds()).isFalse();
     }
@@ -196,7 +196,7 @@ class ArakoonCensusTest {
 
         assertThat(cluster("ovsdb").master()).isEmpty();
         assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 0));
-        assertThat(trouble("m2")).isEqualTo("follows a master that is not there");
+        assertThat(trouble("m2")).isEqualTo("follows a missing master");
         assertThat(quorumOf("voldrv")).isEqualTo(new Quorum(3, 3));
     }
 
@@ -214,7 +214,7 @@ class ArakoonCensusTest {
         reportsState("m3", Fixtures.LEADS);
 
         assertThat(cluster("ovsdb").master()).isEmpty();
-        assertThat(trouble("m2")).isEqualTo("is one of several that lead: m1, m3");
+        assertThat(trouble("m2")).isEqualTo("is one of several masters: m1, m3");
     }
 
     @Test
@@ -224,7 +224,7 @@ class ArakoonCensusTest {
 
         assertThat(cluster("ovsdb").master()).isEmpty();
         assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 1));
-        assertThat(trouble("m2")).isEqualTo("seeks a master (Wait_for_promises)");
+        assertThat(trouble("m2")).isEqualTo("is looking for a master (Wait_for_promises)");
     }
 
     @Test
@@ -242,8 +242,8 @@ class ArakoonCensusTest {
         answers.put(at("m1"), unreachable());
         reportsState("m2", new MemberState(PaxosStanding.UNKNOWN, true, "exit code 1: what"));
 
-        assertThat(trouble("m1")).contains("could not be asked", "no route");
-        assertThat(trouble("m2")).isEqualTo("does not say how it is: exit code 1: what");
+        assertThat(trouble("m1")).contains("could not be queried", "no route");
+        assertThat(trouble("m2")).isEqualTo("does not report its state: exit code 1: what");
     }
 
     @Test

@@ -83,7 +83,7 @@ class DiagnosisTest {
         cluster.silent("e1");
 
         assertThat(only().severity()).isEqualTo(ProblemSeverity.UNKNOWN);
-        assertThat(only().sentence()).isEqualTo("e1: node is silent: nothing was sent: no route, expected an answer");
+        assertThat(only().sentence()).isEqualTo("e1: node is not responding: nothing was sent: no route, expected an answer");
         assertThat(healthy()).isFalse();
     }
 
@@ -91,7 +91,7 @@ class DiagnosisTest {
     void aNodeThatNobodyLookedAtIsNotHealthy() {
         cluster.nodes.remove("b1");
 
-        assertThat(only().state()).isEqualTo("not looked at");
+        assertThat(only().state()).isEqualTo("not checked");
         assertThat(healthy()).isFalse();
     }
 
@@ -220,7 +220,7 @@ class DiagnosisTest {
         assertThat(only().severity()).isEqualTo(ProblemSeverity.UNKNOWN);
 
         cluster.daemons.get("m1").remove("nginx");
-        assertThat(only().state()).isEqualTo("not looked at");
+        assertThat(only().state()).isEqualTo("not checked");
     }
 
     @Test
@@ -315,7 +315,7 @@ class DiagnosisTest {
         cluster.silent("m3");
         seeOnlyEachOther("m1", "m2");
 
-        assertThat(about("m3", "rabbitmq-server").state()).isEqualTo("missed by m1, m2");
+        assertThat(about("m3", "rabbitmq-server").state()).isEqualTo("not seen by m1, m2");
     }
 
     /** For about a minute after a member dies, the others list it as running but without a listener. */
@@ -349,7 +349,7 @@ class DiagnosisTest {
         cluster.rabbit.put(
                 "m1", read(new Answering(all.nodes(), all.running(), Set.of(), Map.of(), List.of("disk on m1"))));
 
-        assertThat(only().state()).isEqualTo("alarmed: disk on m1");
+        assertThat(only().state()).isEqualTo("in alarm: disk on m1");
     }
 
     @Test
@@ -400,7 +400,7 @@ class DiagnosisTest {
     void aPartitionThatIsOnlyRememberedIsLeftToAPerson() {
         cluster.sees("m1", MASTERS, Map.of(member("m1"), Set.of(member("m3"))));
 
-        assertThat(only().state()).contains("by its own account");
+        assertThat(only().state()).contains("reporting a partition");
         assertThat(only().repairs()).isEmpty();
     }
 
@@ -408,7 +408,7 @@ class DiagnosisTest {
     void viewsTakenAMomentApartMayDiffer() {
         cluster.rabbit.put("m1", read(together(List.of("m1", "m2"))));
 
-        assertThat(only().state()).contains("of two minds");
+        assertThat(only().state()).contains("inconsistent");
         assertThat(only().mayPass()).isTrue();
         assertThat(only().repairs()).isEmpty();
     }
@@ -510,7 +510,7 @@ class DiagnosisTest {
                 m -> cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
 
         assertThat(only().subject()).hasToString("Arakoon ovsdb");
-        assertThat(only().state()).startsWith("without a master: m1 seeks a master (Wait_for_promises)");
+        assertThat(only().state()).startsWith("without a master: m1 is looking for a master (Wait_for_promises)");
         assertThat(only().mayPass()).isTrue();
     }
 
@@ -519,7 +519,7 @@ class DiagnosisTest {
         cluster.arakoon.put("m3", read(Map.of("ovsdb", Fixtures.CATCHES_UP, "voldrv", Fixtures.FOLLOWS)));
 
         assertThat(only().where()).isEqualTo("m3");
-        assertThat(only().state()).contains("still catches up");
+        assertThat(only().state()).contains("is still catching up");
         assertThat(only().repairs()).isEmpty();
     }
 

@@ -75,7 +75,7 @@ class ArakoonTest {
         host.program("arakoon", "echo '" + fatal + "' >&2; exit 2");
 
         assertThat(ovsdb().trouble())
-                .isEqualTo("does not say how it is: its configuration lies in the configuration store, which has no"
+                .isEqualTo("does not report its state: its configuration is in the configuration store, which has no"
                         + " master (" + fatal + ")");
     }
 

@@ -36,7 +36,7 @@ class MemberStateTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, '', no word",
+        "0, '', no output",
         "0, garbled, garbled",
         "1, refused, exit code 1",
         "137, '', in time",

@@ -234,7 +234,7 @@ class ServiceStarterTest {
         ScriptedRunner runner = answering(status("x stop/waiting"), lost, lost);
 
         assertThat(whyNotRead(new ServiceStarter(runner).repair(Repair.start(M1, "x"))))
-                .contains("not known", "reset");
+                .contains("result is unknown", "reset");
     }
 
     @Test

@@ -208,9 +208,9 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(DOWN, DOWN, DOWN))
-                .isEqualTo(new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and does not run."
-                        + " The broker of m2 was started 2 times and does not run."
-                        + " The broker of m1 was started 2 times and does not run."));
+                .isEqualTo(new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and is still not"
+                        + " running. The broker of m2 was started 2 times and is still not running. The broker of m1"
+                        + " was started 2 times and is still not running."));
     }
 
     @Test
@@ -256,7 +256,7 @@ class BrokerStartTest {
 
         assertThat(next(RUNS, SILENT, NOT_ALLOWED))
                 .isEqualTo(new BrokerAction.AskAboutBrokers(
-                        "m2 does not say whether its broker runs. m1 lets only others ask for its broker."));
+                        "m2 does not report whether its broker is running. m1 does not permit this login to query its broker."));
     }
 
     @Test

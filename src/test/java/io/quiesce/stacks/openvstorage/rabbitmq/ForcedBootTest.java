@@ -71,7 +71,7 @@ class ForcedBootTest {
 
         assertThat(force(runner))
                 .isEqualTo(read(
-                        new BootOutcome.BootRefused("this RabbitMQ does not know force_boot, which came with 3.4")));
+                        new BootOutcome.BootRefused("this RabbitMQ does not support force_boot, which needs 3.4 or later")));
         assertThat(runner.sent).hasSize(2);
     }
 

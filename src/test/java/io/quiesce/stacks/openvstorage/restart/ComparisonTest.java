@@ -168,7 +168,7 @@ class ComparisonTest {
     void aNodeThatWasNotLookedAtIsNotKnown() {
         now.remove("b1");
 
-        differs("b1", "node", "up", "not known: it was not looked at");
+        differs("b1", "node", "up", "unknown: not checked");
     }
 
     @Test
@@ -260,7 +260,7 @@ class ComparisonTest {
     void aMachineThatIsNotThereAnyMoreDiffers() {
         machines.put(at("e1"), listed());
 
-        differs("e1", "virtual machine web01", "running", "not there");
+        differs("e1", "virtual machine web01", "running", "missing");
     }
 
     @Test
@@ -315,21 +315,21 @@ class ComparisonTest {
         ran.add(new MachineToStart("b1", "odd01"));
 
         assertThat(differences()).extracting(Difference::where).containsExactly("b1", "e1", "m1");
-        assertThat(differences()).extracting(Difference::now).containsOnly("not known: they were not looked for");
+        assertThat(differences()).extracting(Difference::now).containsOnly("unknown: not checked");
     }
 
     @Test
     void aNodeThatLostItsLibvirtLostItsMachines() {
         machines.put(at("e1"), read(new MachineListing(false, List.of(), new Reading.Read<>(Set.of()))));
 
-        differs("e1", "virtual machine web01", "running", "not there, nor is libvirt");
+        differs("e1", "virtual machine web01", "running", "missing, and so is libvirt");
     }
 
     @Test
     void aMachineOnANodeThatIsNotInTheInventoryAnyMoreIsNotKnown() {
         ran.add(new MachineToStart("e9", "web09"));
 
-        differs("e9", "node", "up", "not known: it was not looked at");
+        differs("e9", "node", "up", "unknown: not checked");
     }
 
     // ---- order and words

@@ -179,7 +179,7 @@ class QuorumGuardTest {
     void refusesWhatItCannotCount() {
         assertThat(QuorumGuard.decide(List.of(), "n0"))
                 .isInstanceOfSatisfying(
-                        QuorumVerdict.MustStayOn.class, r -> assertThat(r.why()).contains("not known"));
+                        QuorumVerdict.MustStayOn.class, r -> assertThat(r.why()).contains("quorum cannot be checked"));
     }
 
     @Test

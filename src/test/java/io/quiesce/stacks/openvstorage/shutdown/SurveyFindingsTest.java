@@ -357,9 +357,9 @@ class SurveyFindingsTest {
                 "arakoon ovsdb",
                 ShutdownCode.ARAKOON_WITHOUT_MASTER,
                 List.of(
-                        "m1 seeks a master (Wait_for_promises)",
-                        "m2 seeks a master (Wait_for_promises)",
-                        "m3 seeks a master (Wait_for_promises)"));
+                        "m1 is looking for a master (Wait_for_promises)",
+                        "m2 is looking for a master (Wait_for_promises)",
+                        "m3 is looking for a master (Wait_for_promises)"));
     }
 
     @Test
@@ -371,9 +371,9 @@ class SurveyFindingsTest {
                 "arakoon ovsdb",
                 ShutdownCode.ARAKOON_WITHOUT_MASTER,
                 List.of(
-                        "m1 is one of several that lead: m1, m2",
-                        "m2 is one of several that lead: m1, m2",
-                        "m3 is one of several that lead: m1, m2"));
+                        "m1 is one of several masters: m1, m2",
+                        "m2 is one of several masters: m1, m2",
+                        "m3 is one of several masters: m1, m2"));
     }
 
     @Test
@@ -384,7 +384,7 @@ class SurveyFindingsTest {
                 FindingSeverity.INFORMS,
                 "arakoon ovsdb",
                 ShutdownCode.ARAKOON_OUT_OF_STEP,
-                "m2 still catches up with the master (Slave_discovered_other_master)");
+                "m2 is still catching up with the master (Slave_discovered_other_master)");
     }
 
     @Test

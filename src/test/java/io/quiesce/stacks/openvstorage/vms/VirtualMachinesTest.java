@@ -377,7 +377,7 @@ class VirtualMachinesTest {
         startLeadsTo(137, DomainState.SHUT_OFF, "");
 
         assertThat(whyNotRead(machines.start(N1, "web01")))
-                .isEqualTo("libvirt did not finish the start within 120 s; the machine is shut off");
+                .isEqualTo("libvirt did not finish the start within 120 s; the guest is shut off");
     }
 
     @Test

@@ -46,7 +46,7 @@ class GroupLayoutsTest {
         assertThat(steps())
                 .startsWith(
                         "take the service group app_sg offline",
-                        "wait until nobody uses a shared volume",
+                        "wait until no shared volume is in use",
                         "switch the service group mnt_sg to vx1.lab",
                         "bring the service group app_sg online on vx1.lab");
         assertThat(findings())

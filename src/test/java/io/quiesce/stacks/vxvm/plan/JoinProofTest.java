@@ -74,7 +74,7 @@ class JoinProofTest {
         cvm.left("vx2").node("vx2").reason = "minor number conflict";
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "STARTING");
 
-        assertThat(verdict()).isEqualTo(new JoinPending("VCS is at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is working on the group cvm"));
     }
 
     @Test
@@ -84,14 +84,14 @@ class JoinProofTest {
 
         assertThat(verdict())
                 .isEqualTo(
-                        new NotAdmitted(STOPPED + "; VCS calls the group cvm faulted here until a person clears that"));
+                        new NotAdmitted(STOPPED + "; VCS reports the group cvm as faulted here until you clear the fault"));
     }
 
     @Test
     void waitsUntilTheWholeGroupOfCvmIsOnline() {
         cvm.groups.get("cvm").on("vx2", "PARTIAL", "STARTING");
 
-        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still working on the group cvm"));
     }
 
     @ParameterizedTest
@@ -141,7 +141,7 @@ class JoinProofTest {
     void waitsWhileTheNodeIsThrownOut() {
         cvm.node("vx2").state = MembershipState.ABORTING;
 
-        assertThat(verdict()).isEqualTo(new JoinPending("the node is being thrown out (cluster aborting)"));
+        assertThat(verdict()).isEqualTo(new JoinPending("the node is being evicted (cluster aborting)"));
     }
 
     @Test
@@ -167,7 +167,7 @@ class JoinProofTest {
     void waitsWhileTheClusterIsNotAtRest() {
         cvm.node("vx3").switching = true;
 
-        assertThat(verdict()).isEqualTo(new JoinPending("vx3 says that the master role is being handed on"));
+        assertThat(verdict()).isEqualTo(new JoinPending("vx3 says that the master role is being transferred"));
     }
 
     @Test
@@ -183,7 +183,7 @@ class JoinProofTest {
 
         assertThat(((JoinUnproven) verdict()).why())
                 .startsWith(
-                        "The node says that it is a member, and 1 of the 2 members that are needed can bear it out");
+                        "The node says that it is a member, and 1 of the 2 required members can confirm it");
     }
 
     @Test
@@ -191,7 +191,7 @@ class JoinProofTest {
         cvm.node("vx2").members = Set.of(1);
         cvm.left("vx1").left("vx3").left("vx4");
 
-        assertThat(((JoinUnproven) verdict()).why()).contains("0 of the 1 members that are needed");
+        assertThat(((JoinUnproven) verdict()).why()).contains("0 of the 1 required members ");
     }
 
     @Test
@@ -210,13 +210,13 @@ class JoinProofTest {
                                 "The node says that it is a member; VCS on vx1, vx3, vx4, the node says that CVM does not run on it"));
 
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "STARTING");
-        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still working on the group cvm"));
     }
 
     @Test
     void isNotKnownWhenTheMembersCountOthersDifferently() {
         cvm.forget(cvm.node("vx3"), "vx4");
 
-        assertThat(((JoinUnproven) verdict()).why()).startsWith("The members disagree about who is one: ");
+        assertThat(((JoinUnproven) verdict()).why()).startsWith("The members disagree about the membership: ");
     }
 }

@@ -288,7 +288,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             assertBlocks(
                     "vx",
                     CvmCode.DIFFERENT_MEMBERS,
-                    "vx1 counts a member that its node map does not call joined (CVM id 3)");
+                    "vx1 counts a member that its node map does not list as joined (CVM id 3)");
         }
 
         @Test
@@ -359,7 +359,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhileTheMasterRoleIsHandedOn() {
             cvm.node("vx3").switching = true;
 
-            assertNotQuiet("the master role is being handed on");
+            assertNotQuiet("the master role is being transferred");
         }
 
         @Test
@@ -374,11 +374,11 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx3").mode =
                     new ClusterMode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
 
-            assertNotQuiet("vxconfigd of vx3 is at work (master update)");
+            assertNotQuiet("vxconfigd on vx3 is busy (master update)");
         }
 
         @ParameterizedTest
-        @CsvSource({"JOINING, joining", "ABORTING, being thrown out (cluster aborting)"})
+        @CsvSource({"JOINING, joining", "ABORTING, being evicted (cluster aborting)"})
         void blocksWhileAnotherNodeIsOnItsWay(MembershipState state, String words) {
             cvm.left("vx3").node("vx3").state = state;
 

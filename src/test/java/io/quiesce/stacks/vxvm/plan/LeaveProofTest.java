@@ -185,7 +185,7 @@ class LeaveProofTest {
         @Test
         void whileItIsThrownOutOrJoins() {
             cvm.node("vx2").state = MembershipState.ABORTING;
-            assertNotLeft("The node says that it is being thrown out (cluster aborting)");
+            assertNotLeft("The node says that it is being evicted (cluster aborting)");
 
             cvm.node("vx2").state = MembershipState.JOINING;
             assertNotLeft("The node says that it is joining");
@@ -247,8 +247,9 @@ class LeaveProofTest {
             cvm.left("vx2").silent.addAll(Set.of("vx3", "vx4"));
 
             assertUnproven(
-                    "The node says that it is out of the cluster, and 1 of the 2 members that are needed can bear it out:"
-                            + " vx3 could not be read: nothing was sent: no route; vx4 could not be read: nothing was sent: no route");
+                    "The node says that it is out of the cluster, and 1 of the 2 required members can confirm it: vx3"
+                            + " could not be read: nothing was sent: no route; vx4 could not be read: nothing was"
+                            + " sent: no route");
         }
 
         @Test
@@ -256,8 +257,8 @@ class LeaveProofTest {
             cvm.left("vx2").left("vx3").node("vx4").configdIsDisabled();
 
             assertUnproven(
-                    "The node says that it is out of the cluster, and 1 of the 2 members that are needed can bear it out:"
-                            + " vx3 is out of the cluster; vxconfigd is disabled on vx4");
+                    "The node says that it is out of the cluster, and 1 of the 2 required members can confirm it: vx3"
+                            + " is out of the cluster; vxconfigd is disabled on vx4");
         }
 
         @Test
@@ -265,7 +266,7 @@ class LeaveProofTest {
             cvm.left("vx2").nodes.values().forEach(node -> node.ports.clear());
 
             assertThat(verdict()).isInstanceOf(LeaveUnproven.class);
-            assertThat(((LeaveUnproven) verdict()).why()).contains("vx1 shows no port of GAB");
+            assertThat(((LeaveUnproven) verdict()).why()).contains("vx1 shows no GAB port");
         }
 
         @Test
@@ -277,8 +278,8 @@ class LeaveProofTest {
 
             assertThat(LeaveProof.of(plan, cvm.look("vx1"), cvm.others()))
                     .isEqualTo(new LeaveUnproven(
-                            "The node says that it is out of the cluster, and 0 of the 1 members that are"
-                                    + " needed can bear it out"));
+                            "The node says that it is out of the cluster, and 0 of the 1 required members can confirm"
+                                    + " it"));
         }
 
         /** Mask and node map are read a moment apart, so the map may be ahead of the mask. */
@@ -307,8 +308,8 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx3").members = Set.of(0, 1, 2, 3);
 
             assertUnproven(
-                    "The survivors disagree about who is a member: vx3 counts a member that its node map does not call"
-                            + " joined (CVM id 1)");
+                    "The survivors disagree about who is a member: vx3 counts a member that its node map does not"
+                            + " list as joined (CVM id 1)");
         }
 
         @Test
@@ -326,7 +327,7 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx1").switching = true;
 
             assertUnproven(
-                    "The node is out of a cluster that is not at rest: vx1 says that the master role is being handed on");
+                    "The node is out of a cluster that is not at rest: vx1 says that the master role is being transferred");
         }
 
         @Test
@@ -342,8 +343,8 @@ class LeaveProofTest {
             cvm.left("vx2").silent.addAll(Set.of("vx2", "vx1", "vx3", "vx4"));
 
             assertThat(((LeaveUnproven) verdict()).why())
-                    .startsWith("The node does not answer: nothing was sent: no route, and 0 of the 2 members that are"
-                            + " needed can bear it out: vx1 could not be read");
+                    .startsWith("The node does not answer: nothing was sent: no route, and 0 of the 2 required"
+                            + " members can confirm it: vx1 could not be read");
         }
 
         @Test
@@ -436,8 +437,8 @@ class LeaveProofTest {
 
             assertThat(why())
                     .isEqualTo(
-                            "The leave waits: dg1/vol1 is open (process pid 4242 (oracle, user oracle), mount /data),"
-                                    + " dg1/vol2 is open (kernel opener unknown).");
+                            "The leave is waiting: dg1/vol1 is open (process pid 4242 (oracle, user oracle), mount"
+                                    + " /data), dg1/vol2 is open (kernel opener unknown).");
         }
 
         @Test
@@ -446,7 +447,7 @@ class LeaveProofTest {
             cvm.node("vx1").leavers = Set.of(1);
             cvm.node("vx3").joiners = Set.of(3);
 
-            assertThat(why()).isEqualTo("The leave waits: vx4.lab is joining.");
+            assertThat(why()).isEqualTo("The leave is waiting: vx4.lab is joining.");
         }
 
         @Test
@@ -454,7 +455,7 @@ class LeaveProofTest {
             closeTheVolume();
             cvm.node("vx1").leavers = Set.of(1, 3);
 
-            assertThat(why()).isEqualTo("The leave waits: vx2.lab, vx4.lab is leaving.");
+            assertThat(why()).isEqualTo("The leave is waiting: vx2.lab, vx4.lab is leaving.");
         }
 
         @Test
@@ -464,8 +465,8 @@ class LeaveProofTest {
             cvm.groups.get("cvm").frozen = true;
 
             assertThat(why())
-                    .isEqualTo("The leave waits: VCS has given up on cvm_clus on vx2.lab (UNABLE_TO_OFFLINE);"
-                            + " the group cvm is frozen.");
+                    .isEqualTo("The leave is waiting: VCS needs manual intervention for cvm_clus on vx2.lab"
+                            + " (UNABLE_TO_OFFLINE); the group cvm is frozen.");
         }
 
         @Test
@@ -474,7 +475,7 @@ class LeaveProofTest {
             cvm.node("vx1").tasks = List.of(new RecoveryTask("1", "ATCOPY", true, 12.4, "vol1 vol1-02"));
 
             assertThat(why())
-                    .isEqualTo("The leave waits: a volume task runs on vx1: ATCOPY 12%, paused (vol1 vol1-02).");
+                    .isEqualTo("The leave is waiting: a volume task is running on vx1: ATCOPY 12%, paused (vol1 vol1-02).");
         }
 
         @Test
@@ -483,7 +484,7 @@ class LeaveProofTest {
             cvm.openness = silent();
 
             assertThat(why())
-                    .isEqualTo("The leave waits: which shared volumes are open on the node cannot be read: nothing was"
+                    .isEqualTo("The leave is waiting: cannot list the open shared volumes on the node: nothing was"
                             + " sent: no route; the node does not answer: nothing was sent: no route.");
         }
 
@@ -493,8 +494,8 @@ class LeaveProofTest {
 
             assertThat(why())
                     .isEqualTo(
-                            "Nobody can say what the leave waits for: no shared volume is open on the node, and nothing"
-                                    + " else is going on.");
+                            "The cause of the delay is unknown: no shared volume is open on the node, and no other"
+                                    + " operation is running.");
         }
 
         private void closeTheVolume() {

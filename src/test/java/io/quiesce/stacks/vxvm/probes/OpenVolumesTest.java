@@ -230,7 +230,7 @@ public class OpenVolumesTest {
     @Test
     void emptyNeverReadsAsNothingOpen() {
         node.part("mode", "");
-        assertThat(whyNot()).isEqualTo("vxconfigd is not enabled, so nothing tells which volumes are open");
+        assertThat(whyNot()).isEqualTo("vxconfigd is not enabled, so open volumes cannot be listed");
         node.part("mode", Samples.MODE_OUT);
         assertThat(whyNot()).contains("vxdctl that it is not");
         noGroup(PRIVATE).part("mode", Samples.MODE);

@@ -88,7 +88,7 @@ final class BugReportAuthor {
                 .map(at -> ", from " + TimeFormat.text(at) + " on")
                 .orElse("");
         String silence = silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".";
-        return "All %d nodes were looked at%s. Repairs that were tried: %d. What stayed is listed below.%s"
+        return "All %d nodes were checked%s. Repairs attempted: %d. The remaining problems are listed below.%s"
                 .formatted(answers.size(), since, record.tried().size(), silence);
     }
 

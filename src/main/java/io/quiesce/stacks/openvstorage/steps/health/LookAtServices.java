@@ -25,24 +25,23 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check service and vPool health",
         version = 2,
-        text = "The step checks every node of the cluster. When the services are well, it also tries"
-                + " each vPool with a small volume. Then it judges what it saw. If a problem may pass "
-                + "by itself, the run waits, but not beyond its drain limit.",
+        text = "Checks every node of the cluster. If the services are healthy, it also tests each vPool with a small"
+                + " volume. If a problem may be temporary, the run waits, up to its drain limit.",
         sets = {
             @Described.Sets(name = "healthy", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is wrong"),
             @Described.Sets(
                     name = "repairable",
                     roles = {VariableRole.CLOSES_QUESTION, VariableRole.REQUESTS_ROUND},
-                    text = "true if something is to be started again now"),
+                    text = "true if a service needs to be started or restarted"),
             @Described.Sets(
                     name = "worthWaiting",
                     roles = VariableRole.REQUESTS_ROUND,
-                    text = "true if what is wrong may recover by itself"),
+                    text = "true if the problems may be temporary"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "services",
                     roles = VariableRole.EVIDENCE,
-                    text = "what is wrong, for the form of Resolve services")
+                    text = "the problems, for the form of Resolve services")
         },
         destructive = true,
         refusesOnly = true,

@@ -23,8 +23,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Repair services",
         version = 2,
-        text = "The step starts or restarts what the last health check calls for. It begins with the"
-                + " lowest layer. It tries each service twice at most. The next check shows the result.",
+        text = "Starts or restarts the services that failed the last health check, lowest layer first. It tries each"
+                + " service at most twice. The next check shows the result.",
         destructive = true,
         raisesStepFailed = false)
 @Component
@@ -67,7 +67,7 @@ public final class RepairServices implements Step {
         String what = "%s: %s %s"
                 .formatted(repair.target().node(), repair.verb().name().toLowerCase(Locale.ROOT), repair.service());
         if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
-            return what + " is not known to have worked: " + failed.why();
+            return what + " has an unknown result: " + failed.why();
         }
         RepairOutcome outcome = reading.orElseThrow();
         if (outcome instanceof RepairOutcome.ServiceRuns runs) {
@@ -77,10 +77,10 @@ public final class RepairServices implements Step {
             return what + " was not needed: " + ran.said();
         }
         if (outcome instanceof RepairOutcome.ServiceWaits waits) {
-            return what + " was done, and it waits for its gate: " + waits.said();
+            return what + " was done, and the service is waiting for a dependency: " + waits.said();
         }
         if (outcome instanceof RepairOutcome.NotInstalled none) {
-            return what + " was not done, it is not installed: " + none.said();
+            return what + " was skipped, it is not installed: " + none.said();
         }
         RepairOutcome.StillDown down = (RepairOutcome.StillDown) outcome;
         return (what + " did not help: " + down.said() + " " + down.start()).strip();

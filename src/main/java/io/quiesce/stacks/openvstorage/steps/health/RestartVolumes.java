@@ -39,9 +39,9 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Restart volumes",
-        text = "The step starts the volumes that nobody runs, such as after a volumedriver that was "
-                + "up before its backend. It uses no force, so no data is lost. It acts only if a "
-                + "person has just chosen it. The next check shows the result.",
+        text = "Starts the volumes that are not running on any node, for example because a volumedriver started"
+                + " before its backend. It uses no force, so no data is lost. It runs only if a person has just"
+                + " chosen it. The next check shows the result.",
         destructive = true,
         refusesOnly = true)
 @Component
@@ -84,7 +84,7 @@ final class RestartVolumes implements Step {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));
             } else if (reading instanceof Reading.NotRead<VolumeReport> failed) {
-                notes.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
+                notes.add(target.node() + ": the result of the volume restart is unknown: " + failed.why());
             }
         });
         toDo.forEach(vpool -> notes.add(vpool + ": no node could restart its volumes"));
@@ -101,7 +101,7 @@ final class RestartVolumes implements Step {
                 .isPresent();
         if (!chosen) {
             throw new StepRefused(
-                    Failure.of(NOT_CONFIRMED, context.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                    Failure.of(NOT_CONFIRMED, context.step(), "The last answer was not '%s'.".formatted(CHOICE))
                             .skippedBy("The volumes stay as they are."));
         }
     }

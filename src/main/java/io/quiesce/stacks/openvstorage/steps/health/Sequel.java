@@ -12,11 +12,11 @@ enum Sequel {
     END("The run then ends, and changes nothing more.", "The run ends as it does after Accept."),
     GUESTS(
             "The run then starts the virtual machines. Those on a vPool that fails a test write stay off, and you are asked about them.",
-            "The run ends as not done, and starts no virtual machine."),
+            "The run is abandoned, and starts no virtual machine."),
     COMPARISON(
             "The run then compares the cluster with its state before the shutdown. It starts no virtual machine.",
-            "The run goes on as it does after Accept, because the restart itself is over."),
-    AS_DRAWN("The run then goes on with the next step of its diagram.", "The diagram decides whether the run goes on.");
+            "The run continues as it does after Accept, because the restart itself is over."),
+    AS_DRAWN("The run then continues with the next step of its diagram.", "The diagram decides whether the run continues.");
 
     final String afterCheck;
     final String afterAbandon;

@@ -69,7 +69,7 @@ record ServicesView(
     }
 
     private static String advice(List<Problem> problems) {
-        String repair = "Repair what is listed, from the top, then choose Retry.";
+        String repair = "Fix the listed problems, from the top, then choose Retry.";
         return deadVPools(problems).isEmpty()
                 ? repair
                 : repair + " For a vPool, read its volumedriver's log, and check the backend and the free space."

@@ -30,9 +30,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Write bug report",
         version = 2,
-        text = "The step writes a report for an issue tracker. The report says what is wrong, what was "
-                + "done about it and who decided what. It contains versions and logs of the nodes. The page "
-                + "of the run offers the report.",
+        text = "Writes a report for an issue tracker, with the problems, repairs and decisions. It includes versions"
+                + " and logs of the nodes. Download it from the run's page.",
         raisesStepFailed = false)
 @Component
 final class WriteBugReport implements Step {
@@ -71,7 +70,7 @@ final class WriteBugReport implements Step {
 
     private static String note(long number, BugReport report) {
         String logs = report.logs().size() == 1 ? "one log" : report.logs().size() + " logs";
-        return "Bug report %d was written: %s. It is on the page of the run, with %s."
+        return "Bug report %d was written: %s. It is on the run's page, with %s."
                 .formatted(number, report.title(), logs);
     }
 

@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
                 + "answer. If the plan names unflushed data, the step verifies with a temporary "
                 + "snapshot that it has reached the backend.",
         sets = {
-            @Described.Sets(name = "differs", text = "true if something is not as it was"),
+            @Described.Sets(name = "differs", text = "true if there are differences"),
             @Described.Sets(name = "comparison", text = "what differs, in a sentence"),
             @Described.Sets(name = "differences", text = "what differs, for the form of Review differences")
         },
@@ -82,7 +82,7 @@ final class CompareWithBefore implements Step {
         unflushed
                 .get()
                 .forEach((where, why) -> differences.add(new Difference(
-                        where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
+                        where, "unflushed data", "only on the node", "not confirmed in the backend: " + why, false)));
         differences.addAll(lostLogs.find(context, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         boolean hasRecord = !record.services().isEmpty();

@@ -21,16 +21,16 @@ sealed interface CutOff {
     /** @param power what the node's power control reports; empty if the node has no control that can cut it off */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
-            return new OnlyByHand("no BMC cuts it off, a person has to");
+            return new OnlyByHand("it has no BMC that can cut its power, so do that manually");
         }
         if (power.get() instanceof PowerState.PowerUnknown unknown) {
-            return new NotNow("its BMC could not be asked: " + unknown.why());
+            return new NotNow("its BMC could not be queried: " + unknown.why());
         }
         if (power.get() instanceof PowerState.Off) {
             return new AlreadyPowerless();
         }
         return seen.isNoWay() || seen.isThrottled()
-                ? new NotNow("nobody gets as far as it now, so it may have come up, and it was not cut off")
+                ? new NotNow("there is no route to it now, so it may have come up, and its power was not cut")
                 : new MayBeCut();
     }
 }

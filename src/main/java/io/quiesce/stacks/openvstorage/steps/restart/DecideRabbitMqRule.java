@@ -39,8 +39,8 @@ final class DecideRabbitMqRule implements DecisionRule {
     @Override
     public Optional<String> whyNot(String runId, String choice) {
         return choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()
-                ? Optional.of("No boot can be forced: either a broker runs, which the others are to join, or it is"
-                        + " not known of any master that its broker does not run.")
+                ? Optional.of("Cannot force a boot: either a broker is running, which the others must join, or no"
+                        + " broker is confirmed to be down.")
                 : Optional.empty();
     }
 }

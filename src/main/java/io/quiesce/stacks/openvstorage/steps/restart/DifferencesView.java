@@ -17,7 +17,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
     record DifferenceRow(String where, String subject, String before, String now) {}
 
     static final DifferencesView WITHOUT_RECORD =
-            new DifferencesView("There is no record of the time before: nothing to compare with.", List.of());
+            new DifferencesView("There is no record of the earlier state to compare with.", List.of());
 
     /**
      * @param all all differences; those with {@link Difference#isMore} appear only in the notes of the run
@@ -37,7 +37,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
         if (missing > 0) {
             return Naming.counted(missing, "thing") + " " + Naming.verb(missing, "differs", "differ");
         }
-        return all.isEmpty() ? "Nothing differs" : "Nothing is missing";
+        return all.isEmpty() ? "No differences" : "Nothing is missing";
     }
 
     private static DifferenceRow row(Difference difference) {

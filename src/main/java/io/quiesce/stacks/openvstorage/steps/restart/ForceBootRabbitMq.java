@@ -28,10 +28,10 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Force boot of RabbitMQ",
         version = 2,
-        text = "The step makes one broker boot without waiting for the others. One person chose "
-                + "force_boot, and another person confirmed it. The step forces only the broker that "
-                + "both of them saw. If a broker runs by now, or another one would be forced, the step "
-                + "forces none. The other brokers follow after the next check.",
+        text = "Makes one broker boot without waiting for the others. One person chose force_boot, and another person"
+                + " confirmed it. The step forces only the broker that both of them saw. If a broker runs by now, or"
+                + " another one would be forced, the step forces none. The other brokers follow after the next"
+                + " check.",
         destructive = true,
         plan = true,
         force = "force_boot")
@@ -55,7 +55,7 @@ final class ForceBootRabbitMq implements Step {
 
         Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, context));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
-            String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
+            String text = "RabbitMQ was not force-booted, since its state has changed after the confirmation";
             context.note(confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
             return Outcome.done();
         }
@@ -70,8 +70,8 @@ final class ForceBootRabbitMq implements Step {
             return Outcome.failed(failure(target, refused.why()));
         }
         String text = outcome instanceof BootOutcome.BootForced forced
-                ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
-                : "no boot of RabbitMQ was forced, since it runs";
+                ? "RabbitMQ was force-booted; " + startSentence(forced.start())
+                : "RabbitMQ was not force-booted, since it is running";
         context.note(target.node() + ": " + text);
         rabbitRecords.change(context.runId(), record -> record.afresh(context.now()));
         return Outcome.done();
@@ -79,7 +79,7 @@ final class ForceBootRabbitMq implements Step {
 
     private static String startSentence(Reading<RepairOutcome> reading) {
         if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
-            return "whether its start worked is not known: " + failed.why();
+            return "the result of its start is unknown: " + failed.why();
         }
         return reading.orElseThrow() instanceof RepairOutcome.StillDown down
                 ? ("its start did not help: " + down.said() + " " + down.start()).strip()
@@ -91,6 +91,6 @@ final class ForceBootRabbitMq implements Step {
                 BOOT_NOT_FORCED,
                 name(),
                 Map.of(target, why),
-                "RabbitMQ stays as it is; the run goes on, and its check will say so.");
+                "RabbitMQ stays as it is; the run continues, and the health check will report it.");
     }
 }

@@ -30,10 +30,9 @@ import org.springframework.stereotype.Component;
         name = "Force off nodes",
         keywords = {"cut off", "BMC"},
         version = 3,
-        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless "
-                + "one person chose force-off and another confirmed it. A node that answers by now, or "
-                + "answered then, is left alone. If nothing proves that a BMC is the node's own, a "
-                + "person has to cut the power by hand.",
+        text = "Cuts the power of the chosen nodes that do not answer. Refuses unless one person chose force-off and"
+                + " another confirmed it. A node that answers by now, or answered then, is left alone. If a node's"
+                + " BMC is not verified, you must cut the power manually.",
         parts = RestartSelection.class,
         destructive = true,
         plan = true,
@@ -42,7 +41,7 @@ import org.springframework.stereotype.Component;
 final class ForceOffNodes implements Step {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
+    private static final String SKIPPING = "These nodes stay as they are; the run continues with the rest.";
 
     private final Decisions decisions;
     private final PowerCut powerCut;

@@ -26,8 +26,8 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Check RabbitMQ",
-        text = "Asks every master of the approved plan how its broker is, and decides which to start now "
-                + "and which to wait for.",
+        text = "Checks the broker on every master of the approved plan, and decides which to start now and which to"
+                + " wait for.",
         sets = {
             @Described.Sets(
                     name = "rabbitRuns",
@@ -36,11 +36,11 @@ import org.springframework.stereotype.Component;
             @Described.Sets(
                     name = "rabbitStartable",
                     roles = VariableRole.REQUESTS_ROUND,
-                    text = "true if some are to be started now"),
+                    text = "true if a broker needs to be started"),
             @Described.Sets(
                     name = "worthWaiting",
                     roles = VariableRole.REQUESTS_ROUND,
-                    text = "true if something may come up by itself"),
+                    text = "true if a broker may still be starting"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "rabbit",
@@ -83,7 +83,7 @@ final class LookAtRabbitMq implements Step {
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
                 && brokers.areElsewhere(states, context)) {
-            context.note("RabbitMQ runs on other machines, so none is started on the masters");
+            context.note("RabbitMQ runs on other hosts, so none is started on the masters");
             next = new BrokerAction.AllRun();
         }
         List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();

@@ -36,15 +36,14 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check node readiness",
         version = 2,
-        text = "The step checks which of the chosen nodes are ready, so that the next node may follow. "
-                + "Each node must answer. A master must also run its Arakoon process. A backend node must "
-                + "also have its disks mounted.",
+        text = "Checks which of the chosen nodes are ready, so that the next node may follow. Each node must answer."
+                + " A master must also run its Arakoon process. A backend node must also have its disks mounted.",
         parts = RestartSelection.class,
         inputs =
                 @Described.Input(
                         name = "waitingSince",
                         label = "Waiting since",
-                        text = "Since when the nodes are waited for, as Switch on nodes writes it.",
+                        text = "When the wait began, as set by Switch on nodes.",
                         kind = InputKind.TEXT,
                         required = true,
                         variable = true),
@@ -52,12 +51,12 @@ import org.springframework.stereotype.Component;
             @Described.Sets(
                     name = "nodesUp",
                     roles = VariableRole.CLOSES_QUESTION,
-                    text = "true if no node is waited for any more"),
+                    text = "true if no node is pending"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "nodes",
                     rows = "rows",
-                    text = "the nodes that are waited for, for the form of Switch on by hand")
+                    text = "the pending nodes, for the form of Switch on by hand")
         },
         doneWhen = "nodesUp",
         needs = "switchOnNodes")
@@ -91,7 +90,7 @@ final class LookForNodes implements Step {
                     OpenVStorageFailureReason.OUTPUT_UNREADABLE,
                     name(),
                     unreadable,
-                    "The run goes on without knowing whether these nodes are ready."));
+                    "The run continues without knowing whether these nodes are ready."));
         }
         waits.show(
                 context,
@@ -101,7 +100,7 @@ final class LookForNodes implements Step {
                         .toList());
 
         Duration waited = Duration.between(Instant.parse(context.input("waitingSince")), context.now());
-        String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
+        String headline = "%d of %d not ready yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
                 headline, Durations.text(waited), TimeFormat.text(context.now()), List.copyOf(missing.values()));
         transcript.recordList(context.workId(), NodesView.NAME, view.silent());
@@ -138,7 +137,7 @@ final class LookForNodes implements Step {
     private static Optional<String> obstacle(
             String group, Target target, Reading<NodeBasics> reading, Set<String> oldProblems) {
         if (reading instanceof NotRead<NodeBasics> failed) {
-            return Optional.of("it could not be looked at: " + failed.why());
+            return Optional.of("it could not be checked: " + failed.why());
         }
         NodeBasics basics = reading.orElseThrow();
         return group.equals("masters")

@@ -83,10 +83,10 @@ final class PowerCut {
     private static Optional<String> cutOff(Target target, Power power) {
         Switched switched = power.forceOff(target);
         if (switched instanceof Switched.SwitchRefused refused) {
-            return Optional.of("its BMC refused to cut it off: " + refused.why());
+            return Optional.of("its BMC refused to power it off: " + refused.why());
         }
         if (switched instanceof Switched.NotSent notSent) {
-            return Optional.of("its BMC could not be asked: " + notSent.why());
+            return Optional.of("its BMC could not be queried: " + notSent.why());
         }
         return power.read(target) instanceof PowerState.Off
                 ? Optional.empty()

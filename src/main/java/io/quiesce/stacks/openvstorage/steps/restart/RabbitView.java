@@ -57,18 +57,18 @@ record RabbitView(
 
     private static String forceSentence(Optional<Target> forced, long running) {
         if (forced.isPresent()) {
-            return "It would go to %s, the first in the order whose broker does not run."
+            return "This would force %s, the first master in start order whose broker is down."
                     .formatted(forced.get().node());
         }
         return running > 0
-                ? "Not possible while a broker runs: the others are to join it."
-                : "Not possible: it is not known of any master that its broker does not run.";
+                ? "Not possible while a broker is running: the others must join it."
+                : "Not possible: no broker is confirmed to be down.";
     }
 
     private static String orderSentence(RestartPlan plan) {
         return plan.shutdown().isEmpty()
-                ? "There is no record of who went down last; the order is that of the inventory."
-                : "By the record of the shutdown %s went down last: its broker needs no other to boot."
+                ? "There is no record of which master went down last, so the inventory order is used."
+                : "According to the shutdown record, %s went down last, so its broker can boot alone."
                         .formatted(plan.masters().get(0));
     }
 

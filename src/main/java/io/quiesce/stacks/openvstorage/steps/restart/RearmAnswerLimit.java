@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 /** Runs after a person has switched the nodes on by hand or has chosen to wait longer. */
 @Described(
         name = "Reset boot timeout",
-        text = "Restarts the time that switched-on nodes may take to boot. It asks no node.",
+        text = "Resets the boot timeout of the nodes that were powered on. It sends no command.",
         sets = {
             @Described.Sets(name = "waitingSince", text = "now"),
             @Described.Sets(

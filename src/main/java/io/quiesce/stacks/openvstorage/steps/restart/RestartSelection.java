@@ -24,7 +24,7 @@ import java.util.List;
             @Described.Input(
                     name = "position",
                     label = "Place in the order",
-                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from 0.",
+                    text = "For masters, which go one at a time: the position in the plan, counted from 0.",
                     kind = InputKind.NUMBER,
                     variable = true)
         })

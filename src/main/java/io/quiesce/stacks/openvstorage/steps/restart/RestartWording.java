@@ -40,8 +40,8 @@ final class RestartWording {
         Optional<PastShutdown> ofServers = before.filter(PastShutdown::isOfServers);
         String title = ofServers.map(RestartWording::titleAfter).orElse("restart " + plan.cluster());
         return PlanView.of(lease, title, steps(cluster, plan, states, ofServers.isPresent()), surveyed.findings())
-                .withFrom(before.map(record -> "Back to what it was before " + description(record))
-                        .orElse("No record of a shutdown: from the inventory alone"))
+                .withFrom(before.map(record -> "Restores the state before " + description(record))
+                        .orElse("No record of a shutdown: planned from the inventory"))
                 .withGuests(plan.machines().stream()
                         .map(machine -> new Guest(machine.node(), machine.name(), null, null))
                         .toList());
@@ -59,7 +59,7 @@ final class RestartWording {
         return what
                 + TimeFormat.text(before.at())
                 + before.person().map(person -> " by " + person).orElse("")
-                + (before.isBrokenOffEarly() ? ", which was broken off" : "");
+                + (before.isBrokenOffEarly() ? ", which was interrupted" : "");
     }
 
     /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
@@ -115,7 +115,7 @@ final class RestartWording {
                 if (state == null || state.presence() != NodePresence.UP) {
                     boolean hasBmc =
                             cluster.node(node).filter(Node::canBeSwitchedOn).isPresent();
-                    String action = hasBmc ? "switch on" : "ask a person to switch it on";
+                    String action = hasBmc ? "power on" : "ask an operator to power it on";
                     table.add(
                             node,
                             role,

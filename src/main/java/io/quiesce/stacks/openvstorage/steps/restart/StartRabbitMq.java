@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Start RabbitMQ",
         version = 2,
-        text = "The step starts the brokers that the last check calls for, all at the same time. It "
-                + "starts each broker twice at most. The next check shows the result.",
+        text = "Starts the brokers that the last check found down, in parallel. It tries each broker at most twice."
+                + " The next check shows the result.",
         destructive = true,
         plan = true)
 @Component

@@ -39,8 +39,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run pre-flight checks for restart",
         keywords = {"survey", "plan"},
-        text = "Sees which nodes are on and off without changing anything, and makes the plan from the "
-                + "record of the last shutdown.",
+        text = "Checks which nodes are on and off without changing anything, and makes the plan from the record of"
+                + " the last shutdown.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "masterCount", text = "how many masters the plan has"),

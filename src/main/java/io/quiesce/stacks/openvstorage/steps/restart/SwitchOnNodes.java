@@ -19,9 +19,8 @@ import org.springframework.stereotype.Component;
         name = "Switch on nodes",
         keywords = {"power on", "BMC"},
         version = 2,
-        text = "The step switches on those of the chosen nodes that do not answer and have no power."
-                + " It asks their BMCs to do so. It leaves alone a node that is on. If a node has no "
-                + "BMC, or the BMC refuses, the run asks a person at once.",
+        text = "Powers on, through their BMCs, the chosen nodes that are off. It skips nodes that are on. If a node"
+                + " has no BMC, or the BMC refuses, the run asks an operator at once.",
         parts = RestartSelection.class,
         sets = {
             @Described.Sets(
@@ -29,7 +28,7 @@ import org.springframework.stereotype.Component;
                     text =
                             "how long the nodes may take to answer, as a duration; none if a person has to switch one on"),
             @Described.Sets(name = "waitingSince", text = "now"),
-            @Described.Sets(name = "controlsSaid", roles = VariableRole.EVIDENCE, text = "what the BMCs said")
+            @Described.Sets(name = "controlsSaid", roles = VariableRole.EVIDENCE, text = "the responses of the BMCs")
         },
         destructive = true,
         plan = true,

@@ -69,7 +69,7 @@ final class WaitForBackend implements Step {
 
     private static Optional<String> obstacle(String node, Reading<NodeFacts> reading, RestartPlan plan) {
         if (reading instanceof Reading.NotRead<?> failed) {
-            return Optional.of(node + ": not looked at: " + failed.why());
+            return Optional.of(node + ": not checked: " + failed.why());
         }
         List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
                 .filter(service -> !plan.known().contains(node + "/" + service))

@@ -18,11 +18,11 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Count masters",
         keywords = {"quorum", "Arakoon"},
-        text = "Asks every Arakoon cluster which masters are healthy, and counts whether more than half "
-                + "of them stay without the server of the approved plan.",
+        text = "Asks every Arakoon cluster which masters are healthy, and checks that a majority remains without the"
+                + " node of the approved plan.",
         sets = {
-            @Described.Sets(name = "quorumStays", text = "true if the server may go"),
-            @Described.Sets(name = "keptOnline", roles = VariableRole.END_REASON, text = "why it may not")
+            @Described.Sets(name = "quorumStays", text = "true if the node can be stopped"),
+            @Described.Sets(name = "keptOnline", roles = VariableRole.END_REASON, text = "why it cannot be stopped")
         },
         refusesOnly = true,
         plan = true,

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 /** Must run before the first node is powered off. */
 @Described(
         name = "Save shutdown record",
-        text = "Writes down what ran where, from the approved plan, for the restart. It asks no node.",
+        text = "Records what ran where, from the approved plan, for the restart. It sends no command.",
         raisesStepFailed = false,
         plan = true)
 @Component

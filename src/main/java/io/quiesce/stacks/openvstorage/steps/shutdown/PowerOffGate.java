@@ -72,7 +72,7 @@ public final class PowerOffGate {
             return findUnmetPrecondition(context, surveyed.plan(), nodes).map(UnmetPrecondition::failure);
         }
         String text =
-                "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
+                "Cannot verify that the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
         return Optional.of(Failure.of(NO_FLUSH_PLANNED, "Shut down hosts", text)
                 .onNodes(nodes)
                 .skippedBy(PowerOffSentences.ALL_STAY_ON));

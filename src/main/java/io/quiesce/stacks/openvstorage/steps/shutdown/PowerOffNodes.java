@@ -37,10 +37,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Power off nodes",
         version = 2,
-        text = "The step tells each of the chosen nodes to shut down. Before that it checks whether "
-                + "the run did what the approved plan promised. All volumes are flushed, and no "
-                + "snapshot of this run is left. No virtual machine runs. The nodes that go before are "
-                + "down. If one server goes off alone, the cluster keeps its quorum.",
+        text = "Shuts down the chosen nodes, after checking the preconditions of the approved plan. All volumes must"
+                + " be flushed, with no snapshot of this run left. No virtual machine may be running, and earlier"
+                + " nodes must be down. If a single node is stopped, the cluster must keep its quorum.",
         parts = PowerOffSelection.class,
         destructive = true,
         plan = true,

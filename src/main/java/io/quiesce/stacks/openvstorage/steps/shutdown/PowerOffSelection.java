@@ -26,8 +26,8 @@ import java.util.stream.Stream;
             @Described.Input(
                     name = "group",
                     label = "Nodes of the plan",
-                    text = "Which nodes of the approved plan are meant. ${group}: as the caller of the phase "
-                            + "says. In a plan of one server it is that server, whatever is chosen.",
+                    text = "Which nodes of the approved plan are meant. ${group}: as the caller of the phase says. In"
+                            + " a plan for one node it is that node, whatever is chosen.",
                     kind = InputKind.CHOICE,
                     required = true,
                     defaultValue = "${group}",
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
             @Described.Input(
                     name = "position",
                     label = "Place in the order",
-                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from 0.",
+                    text = "For masters, which go one at a time: the position in the plan, counted from 0.",
                     kind = InputKind.NUMBER,
                     variable = true)
         })
@@ -77,7 +77,7 @@ public final class PowerOffSelection {
         List<NodeToPowerOff> one =
                 Stream.concat(plan.extras().stream(), plan.masters().stream()).toList();
         if (one.size() != 1) {
-            String text = "The plan for the server %s has %d nodes to power off, expected one.";
+            String text = "The plan for the node %s has %d nodes to power off, expected one.";
             throw refusal(text.formatted(plan.server(), one.size()), SKIPPING);
         }
         return one;

@@ -24,7 +24,7 @@ final class PowerOffSentences {
     static final String THESE_STAY_ON =
             "These nodes are not shut down. The run powers off the rest, so whatever still runs on them loses its storage.";
     static final String ALL_STAY_ON =
-            "The nodes whose turn it is stay on. The run goes on to the next ones, and checks again before they go off.";
+            "This group of nodes stays on. The run continues with the next ones, and checks again before powering them off.";
 
     private static final int MAX_NAMED = 5;
 
@@ -33,39 +33,39 @@ final class PowerOffSentences {
     static Failure noFlush(List<String> promised) {
         return debt(
                 FLUSH_NOT_BEGUN,
-                "The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
+                "The plan requires a flush of %s, and this run has not flushed any: %s. No node is powered off until the flush is complete."
                         .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
     }
 
     static Failure notFlushed(long volumes) {
         return debt(
                 FLUSH_UNFINISHED,
-                "%s of this run %s not flushed. No node goes off before."
+                "%s of this run %s not flushed. No node is powered off until the flush is complete."
                         .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
     }
 
     static Failure writtenSinceFlush() {
         return debt(
                 FLUSH_UNFINISHED,
-                "Volumes were in use after their flush. Retry flushes them again, and no node goes off before that.");
+                "Volumes were in use after their flush. Retry flushes them again, and no node is powered off until then.");
     }
 
     static Failure snapshotsLeft(List<String> volumes) {
         return debt(
                 SNAPSHOTS_LEFT,
-                "Snapshots of this run are still there: %s. No node goes off before they are gone."
+                "Snapshots of this run still exist: %s. No node is powered off until they are deleted."
                         .formatted(String.join(", ", volumes)));
     }
 
     static Failure snapshotsArriving(List<String> volumes) {
         return debt(
                 SNAPSHOT_IN_TRANSFER,
-                "A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
+                "A new snapshot has not reached the backend yet: %s. No node is powered off until it has."
                         .formatted(Naming.firstFew(volumes, MAX_NAMED)));
     }
 
     static String machinesUnknown(String why) {
-        return "whether virtual machines run there is not known: " + why;
+        return "cannot check for running virtual machines: " + why;
     }
 
     static String machinesRun(List<VirtualMachine> machines) {
@@ -74,7 +74,7 @@ final class PowerOffSentences {
     }
 
     static String notDown(Sighting sighting) {
-        return "it is not down, and the plan has it go before"
+        return "it is not down, and must be powered off first"
                 + sighting.bothSides().map(text -> ": " + text).orElse("");
     }
 

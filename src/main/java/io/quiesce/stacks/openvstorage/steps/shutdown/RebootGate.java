@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 public final class RebootGate {
 
     private static final String STEP = "Reboot hosts";
-    private static final String SKIPPING = "The node is not rebooted. The run goes on.";
+    private static final String SKIPPING = "The node is not rebooted. The run continues.";
 
     private final PlanCheck plans;
     private final PowerOffGate powerOff;
@@ -77,7 +77,7 @@ public final class RebootGate {
                     .or(() -> findUnmetPrecondition(context, surveyed.plan()))
                     .map(failure -> failure.onNodes(nodes).skippedBy(SKIPPING));
         }
-        String text = "Only the one node of the plan is flushed, and known to be spare. Reboot each node by a run of "
+        String text = "Only the node in the plan is flushed and safe to stop. Reboot each node with a run of "
                 + SurveyedShutdown.REBOOT + ".";
         return Optional.of(
                 Failure.of(NO_FLUSH_PLANNED, STEP, text).onNodes(nodes).skippedBy("These nodes are not rebooted."));
@@ -110,6 +110,6 @@ public final class RebootGate {
         return Optional.of(Failure.of(
                 FLUSH_UNFINISHED,
                 STEP,
-                "The volumes were flushed before the guests had stopped. Draw the flush after their stop."));
+                "The volumes were flushed before the guests had stopped. Move the flush after that step."));
     }
 }

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Select nodes",
-        text = "Takes the chosen nodes from the approved plan; those that are off already are left out. "
-                + "It asks no node.",
+        text = "Takes the chosen nodes from the approved plan; those that are off already are left out. It sends no"
+                + " command.",
         parts = PowerOffSelection.class,
         inOrder = "group",
         owes = "powerOffNodes",

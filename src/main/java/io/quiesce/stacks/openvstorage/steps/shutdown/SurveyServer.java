@@ -29,12 +29,11 @@ import org.springframework.stereotype.Component;
         name = "Run pre-flight checks for one server",
         keywords = {"survey", "plan"},
         version = 2,
-        text = "The step checks every node of the cluster without changing anything. It counts the "
-                + "masters and makes the plan for one server. If the server has to stay online, the "
-                + "step says why.",
+        text = "Checks every node of the cluster without changing anything. It counts the masters and makes the plan"
+                + " for one node. If the node must stay online, it reports why.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
-            @Described.Sets(name = "mayBeStopped", text = "true if nothing keeps the server online"),
+            @Described.Sets(name = "mayBeStopped", text = "true if the node can be stopped"),
             @Described.Sets(
                     name = "keptOnline",
                     roles = VariableRole.END_REASON,

@@ -18,9 +18,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Wait until nodes are down",
         version = 2,
-        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
-                + " can be read, its power must be off too. The step polls less and less often. It "
-                + "waits as long as the setting quiesce.drain.down-within says.",
+        text = "Waits until none of the chosen nodes answers. If a node's BMC can be read, it must also report that"
+                + " the power is off. Polling slows down over time. The timeout is quiesce.drain.down-within.",
         parts = PowerOffSelection.class,
         needs = "powerOffNodes")
 @Component

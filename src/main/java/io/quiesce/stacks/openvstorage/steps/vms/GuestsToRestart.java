@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
     /** The consequence of skipping the machines that do not run. */
-    static final String SKIPPING = "These virtual machines stay as they are; the run goes on without them.";
+    static final String SKIPPING = "These virtual machines stay as they are; the run continues without them.";
 
     /** After a reboot these are the machines that the run itself found running, which may be more than planned. */
     static GuestsToRestart of(StepContext context, ShutdownRecords records) {
@@ -216,7 +216,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         for (String name : expected.names()) {
             VirtualMachine machine = expected.now().get(name);
             if (machine == null) {
-                problems.add(name + " is not there any more");
+                problems.add(name + " no longer exists");
             } else if (!machine.state().runs()) {
                 problems.add(name + " is " + machine.state().word());
             }

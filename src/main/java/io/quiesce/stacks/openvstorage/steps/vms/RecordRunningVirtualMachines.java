@@ -16,9 +16,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Record running virtual machines",
         version = 2,
-        text = "The step writes down which virtual machines run on the nodes of the approved plan. It "
-                + "does so before the run asks the first one to stop. The restart uses this record to start "
-                + "them again.",
+        text = "Records which virtual machines run on the nodes of the approved plan. It does so before the run asks"
+                + " the first one to stop. The restart uses this record to start them again.",
         plan = true)
 @Component
 final class RecordRunningVirtualMachines implements Step {

@@ -56,7 +56,7 @@ final class SampleVirtualMachines implements Step {
             // lets the run page keep showing the progress of the other nodes
             drains.keep(context, GuestsOfPlan.DRAIN, UNIT, rows);
             return Outcome.disturbed(machines.failure(
-                    name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
+                    name(), "The run continues without knowing whether virtual machines still run on these nodes."));
         }
         return drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows)
                 .and(Outcome.done(Map.of("slowOnBattery", isSlowOnBattery(context))));

@@ -27,7 +27,7 @@ public final class RebootVeto {
     /** Returns empty only if the node is out of its cluster and has closed its GAB ports. */
     public static Optional<Failure> of(Target target, Reading<Member> reading) {
         if (reading instanceof Reading.NotRead<Member> silent) {
-            return veto(NO_ANSWER, target, "whether its GAB ports are closed is not known: " + silent.why());
+            return veto(NO_ANSWER, target, "cannot verify that its GAB ports are closed: " + silent.why());
         }
         Member node = reading.orElseThrow();
         if (node.membership().state() != MembershipState.OUT) {

@@ -22,10 +22,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Assess recovery",
         version = 2,
-        text = "The step asks every node of the cluster which volumes need resynchronisation. It also "
-                + "asks which log makes the resynchronisation short. It notes the answers in the run and "
-                + "changes nothing.",
-        sets = @Described.Sets(name = "needsRecovery", text = "false only if every volume is known to be whole"),
+        text = "Checks on every node which volumes need resynchronisation, and which log speeds it up. It records the"
+                + " results in the run and changes nothing.",
+        sets = @Described.Sets(name = "needsRecovery", text = "false only if every volume is known to be in sync"),
         raisesStepFailed = false)
 @Component
 final class AssessRecovery implements Step {
@@ -49,7 +48,7 @@ final class AssessRecovery implements Step {
 
     private static String silenceSentence(String node, Map<String, Reading<Member>> looks, String reason) {
         return looks.get(node) instanceof Reading.NotRead<Member>
-                ? node + " could not be asked: " + reason
+                ? node + " could not be queried: " + reason
                 : node + " cannot tell what needs recovery: " + reason;
     }
 }

@@ -47,10 +47,10 @@ public final class RecoveryRows {
 
     private static String extent(VolumeLog log) {
         return switch (log) {
-            case DRL -> "short: dirty region log";
-            case FAST_RESYNC -> "short: FastResync";
-            case DCO -> "has a DCO: may be the whole volume";
-            case NONE -> "no log: the whole volume";
+            case DRL -> "partial resync: dirty region log";
+            case FAST_RESYNC -> "partial resync: FastResync";
+            case DCO -> "has a DCO: may need a full resync";
+            case NONE -> "no log: full resync";
         };
     }
 
@@ -58,6 +58,6 @@ public final class RecoveryRows {
         if (volume.percent().isPresent()) {
             return String.format(Locale.ROOT, "%.1f %% done", volume.percent().getAsDouble());
         }
-        return volume.blocks() > 0 ? volume.blocks() + " blocks so far" : "not begun, or nobody says";
+        return volume.blocks() > 0 ? volume.blocks() + " blocks so far" : "not started, or no progress reported";
     }
 }

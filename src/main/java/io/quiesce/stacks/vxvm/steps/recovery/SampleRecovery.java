@@ -77,7 +77,7 @@ public final class SampleRecovery implements Step {
         LeaveRecord own = records.of(context.runId());
         if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
             return rounds.round(this, context, new Target(cluster.name(), own.node()))
-                    .disturbed(NO_ANSWER, "The node had rejoined, but is silent or out of the cluster now.");
+                    .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
         }
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
         // while the node is out, the mirrors on its disks cannot return

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 /** Stores each probe as a sample with the reasons for the wait. */
 @Described(
         name = "Wait for recovery",
-        text = "Waits while a member resynchronises, reconfigures or fences: a node is not admitted before.",
+        text = "Waits while a member resynchronises, reconfigures or fences, because no node can join until then.",
         inputs =
                 @Described.Input(
                         name = "drainLimit",

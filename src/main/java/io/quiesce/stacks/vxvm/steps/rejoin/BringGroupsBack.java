@@ -25,10 +25,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Bring groups back",
         version = 3,
-        text = "The step puts back what the record of the leave lists. First it brings back the service "
-                + "groups that mount nothing, children before parents. VCS switches such a group back or "
-                + "brings it online. Then the step starts the other applications. It leaves alone what runs "
-                + "already.",
+        text = "Restores the services that the leave stopped or moved. First it brings back the service groups that"
+                + " mount nothing, children before parents. VCS switches such a group back or brings it online. Then"
+                + " the step starts the other applications. It leaves alone what runs already.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
         destructive = true,
@@ -38,7 +37,7 @@ import org.springframework.stereotype.Component;
 final class BringGroupsBack implements Step {
 
     private static final String SKIPPING =
-            "What is not back stays where it is. A service group that is offline stays down.";
+            "Services that are not restored yet stay where they are. A service group that is offline stays down.";
 
     private final TakenFromNode takenFromNode;
     private final NodeRounds rounds;

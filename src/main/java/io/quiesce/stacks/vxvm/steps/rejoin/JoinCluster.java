@@ -45,11 +45,10 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Join cluster",
         version = 3,
-        text = "The step asks the node to join the cluster, through VCS or directly. The node acts on "
-                + "this request only once. If a recovery kept the node out, the step asks again after the "
-                + "recovery. It waits until the node and the other members agree that the node has joined. "
-                + "It goes on waiting while time alone may help. If the members refuse the node because of a "
-                + "recovery although no volume is recovered, a person is asked after the limit.",
+        text = "Joins the node to the cluster, through VCS or directly. The request runs only once, unless a recovery"
+                + " blocked it; then it is repeated afterwards. The step waits until the node and the other members"
+                + " agree that it has joined, as long as waiting can help. If the members cite a recovery but no"
+                + " volume is recovering, an operator is asked after the timeout.",
         inputs =
                 @Described.Input(
                         name = "drainLimit",
@@ -141,7 +140,7 @@ final class JoinCluster implements Step {
         // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
         return plan.actor() == Actor.NONE && wasTurnedAway(round)
                 ? waitWithoutLimit(round, JoinProof.RECOVERY_IN_PROGRESS, List.of())
-                : round.refused("The node was asked to join and refused", refusal.get());
+                : round.refused("The join command failed", refusal.get());
     }
 
     private boolean wasTurnedAway(NodeRound round) {

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "List what was stopped or moved",
-        text = "Lists, from the record of the run, what has been taken from the node so far. It asks no node.",
-        sets = @Described.Sets(name = "taken", text = "what was taken and how, for the form of Decide on putting back"),
+        text = "Lists, from the record of the run, the services that were stopped or moved so far. It sends no command.",
+        sets = @Described.Sets(name = "taken", text = "what was stopped or moved, for the form of Decide on putting back"),
         raisesStepFailed = false)
 @Component
 public final class ListWhatWasTaken implements JavaDelegate {
@@ -48,8 +48,8 @@ public final class ListWhatWasTaken implements JavaDelegate {
     /** This step runs only after an abandoned leave, so the node has not left. */
     private static String sentence(LeaveRecord record) {
         return rows(record).isEmpty()
-                ? "%s has not left, and nothing was taken from it".formatted(record.node())
-                : "%s has not left; taken from it so far: %s".formatted(record.node(), summary(record));
+                ? "%s has not left, and nothing was stopped or moved".formatted(record.node())
+                : "%s has not left; stopped or moved so far: %s".formatted(record.node(), summary(record));
     }
 
     public static List<TakenThing> rows(LeaveRecord record) {

@@ -28,8 +28,8 @@ import org.springframework.util.function.SingletonSupplier;
 @Described(
         name = "Mount file systems",
         version = 3,
-        text = "Mounts again what the record of the leave lists, outer file systems first. VCS brings back the groups"
-                + " with mounts; a parent of such a group goes offline first. What is there already is left alone.",
+        text = "Remounts what the leave unmounted, outer file systems first. VCS brings back the groups with mounts;"
+                + " a parent of such a group goes offline first. Existing mounts are left alone.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
         destructive = true,
@@ -40,7 +40,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class MountFileSystems implements Step {
 
     private static final String SKIPPING =
-            "What is not mounted stays so, and the groups that need it stay where they are, or offline.";
+            "The remaining file systems stay unmounted, and the groups that need them stay where they are, or offline.";
 
     private final TakenFromNode takenFromNode;
     private final NodeRounds rounds;

@@ -23,8 +23,7 @@ import org.springframework.stereotype.Component;
 /** As the last step that restores the node, this one also closes the record and notes everything that is back. */
 @Described(
         name = "Move primaries back",
-        text = "Makes the node the CFS primary again of the file systems whose primary it was, as the "
-                + "record of the leave has it.",
+        text = "Restores the CFS primary roles that the node had before the leave.",
         destructive = true,
         plan = true,
         needs = "mountFileSystems")
@@ -80,9 +79,9 @@ final class MovePrimariesBack implements Step {
         List<String> things = ListWhatWasTaken.names(taken.record());
         round.note(
                 things.isEmpty()
-                        ? "Nothing was put back on %s: nothing is on record as taken from it%s"
+                        ? "Nothing was restored on %s: no stopped or moved service is on record%s"
                                 .formatted(node, offlineGroupsClause(round, taken))
-                        : "%s has back what was taken from it: %s".formatted(node, String.join(", ", things)));
+                        : "%s has its services back: %s".formatted(node, String.join(", ", things)));
         return round.done();
     }
 

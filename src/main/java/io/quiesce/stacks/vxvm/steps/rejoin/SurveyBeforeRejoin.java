@@ -40,8 +40,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run pre-flight checks for rejoin",
         keywords = {"survey", "plan"},
-        text = "Checks the node and every member without changing anything, and makes the plan from "
-                + "what earlier runs took from the node.",
+        text = "Checks the node and every member without changing anything, and makes the plan from what earlier runs"
+                + " stopped or moved.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")

@@ -44,7 +44,7 @@ class CutOffTest {
     @Test
     void aPowerControlThatSaysNothingIsAskedAgain() {
         assertThat(CutOff.of(SILENT, Optional.of(new PowerState.PowerUnknown("it timed out"))))
-                .isEqualTo(new NotNow("its BMC could not be asked: it timed out"));
+                .isEqualTo(new NotNow("its BMC could not be queried: it timed out"));
     }
 
     @Test

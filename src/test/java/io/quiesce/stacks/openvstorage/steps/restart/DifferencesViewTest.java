@@ -19,7 +19,7 @@ class DifferencesViewTest {
     void saysThatNothingDiffersFromBeforeWhichShutdown() {
         DifferencesView view = DifferencesView.of(List.of(), AT);
 
-        assertThat(view.headline()).isEqualTo("Nothing differs from before the shutdown of 2026-03-14 03:20:00 UTC.");
+        assertThat(view.headline()).isEqualTo("No differences from before the shutdown of 2026-03-14 03:20:00 UTC.");
         assertThat(view.rows()).isEmpty();
     }
 
@@ -44,7 +44,7 @@ class DifferencesViewTest {
     @Test
     void namesNoMomentWhenNoNodeIsKnownToHaveGoneDown() {
         assertThat(DifferencesView.of(List.of(), Optional.empty()).headline())
-                .isEqualTo("Nothing differs from before the shutdown.");
+                .isEqualTo("No differences from before the shutdown.");
     }
 
     @Test

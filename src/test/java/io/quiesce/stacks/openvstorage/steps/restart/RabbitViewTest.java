@@ -23,7 +23,7 @@ class RabbitViewTest {
 
     private static final Instant AT = Instant.parse("2026-03-14T03:20:00Z");
     private static final BrokerAction ASK =
-            new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and does not run.");
+            new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and is still not running.");
 
     private static RestartPlan plan(String shutdown) {
         return new RestartPlan(
@@ -55,7 +55,7 @@ class RabbitViewTest {
 
         assertThat(view.headline()).isEqualTo("RabbitMQ runs on 1 of 2 masters");
         assertThat(view.at()).isEqualTo("2026-03-14 03:20:00 UTC");
-        assertThat(view.why()).isEqualTo("The broker of m3 was started 2 times and does not run.");
+        assertThat(view.why()).isEqualTo("The broker of m3 was started 2 times and is still not running.");
         assertThat(view.rows())
                 .containsExactly(
                         new RabbitView.BrokerRow("1", "m3", "down: nodedown", "twice"),
@@ -66,14 +66,14 @@ class RabbitViewTest {
     void saysWhoWentDownLastByTheRecord() {
         assertThat(RabbitView.of(plan("run-1"), List.of(runs("m1")), List.of(), new BrokerAction.AllRun(), AT)
                         .order())
-                .isEqualTo("By the record of the shutdown m3 went down last: its broker needs no other to boot.");
+                .isEqualTo("According to the shutdown record, m3 went down last, so its broker can boot alone.");
     }
 
     @Test
     void claimsNothingAboutTheLastOneWithoutARecord() {
         assertThat(RabbitView.of(plan(""), List.of(runs("m1")), List.of(), new BrokerAction.AllRun(), AT)
                         .order())
-                .isEqualTo("There is no record of who went down last; the order is that of the inventory.");
+                .isEqualTo("There is no record of which master went down last, so the inventory order is used.");
     }
 
     @Test
@@ -85,7 +85,7 @@ class RabbitViewTest {
                 ASK,
                 AT);
 
-        assertThat(view.force()).isEqualTo("It would go to m3, the first in the order whose broker does not run.");
+        assertThat(view.force()).isEqualTo("This would force m3, the first master in start order whose broker is down.");
         assertThat(view.what())
                 .containsExactly(new RabbitView.ForcedBootRow("RabbitMQ boots without waiting for the others", "m3"));
     }
@@ -95,7 +95,7 @@ class RabbitViewTest {
         RabbitView view = RabbitView.of(
                 plan("run-1"), List.of(broker("m3", new Down("nodedown")), runs("m1")), List.of(), ASK, AT);
 
-        assertThat(view.force()).isEqualTo("Not possible while a broker runs: the others are to join it.");
+        assertThat(view.force()).isEqualTo("Not possible while a broker is running: the others must join it.");
         assertThat(view.what()).isEmpty();
     }
 

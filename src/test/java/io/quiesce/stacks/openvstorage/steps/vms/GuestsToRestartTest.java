@@ -119,7 +119,7 @@ class GuestsToRestartTest {
         isStarted("files01", "unknown error: failed to get domain 'files01'\n");
 
         assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
-                .containsEntry(E1, "web01 is paused, so it cannot be started; files01 is not there any more")
+                .containsEntry(E1, "web01 is paused, so it cannot be started; files01 no longer exists")
                 .hasEntrySatisfying(E2, why -> assertThat(why).contains("UNREACHABLE"));
     }
 
@@ -152,7 +152,7 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 shut off"));
         nodes.when("e2", LIST).prints(listed("other running"));
 
-        assertThat(notRunning(THREE)).isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 is not there any more"));
+        assertThat(notRunning(THREE)).isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 no longer exists"));
     }
 
     /** The machine is still defined on its old node. Starting it there would make two nodes write to one disk. */

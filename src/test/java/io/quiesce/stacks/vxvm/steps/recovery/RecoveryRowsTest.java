@@ -35,15 +35,15 @@ class RecoveryRowsTest {
     void aRowNamesTheVolumeItsStateAndWhereItsProgressComesFrom() {
         assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 4096))
                 .isEqualTo(new DrainRow(
-                        "oradg/archvol", "recovery I/O", "SYNC, no log: the whole volume", "4096 blocks so far"));
+                        "oradg/archvol", "recovery I/O", "SYNC, no log: full resync", "4096 blocks so far"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "DRL, 'short: dirty region log'",
-        "FAST_RESYNC, 'short: FastResync'",
-        "DCO, 'has a DCO: may be the whole volume'",
-        "NONE, 'no log: the whole volume'"
+        "DRL, 'partial resync: dirty region log'",
+        "FAST_RESYNC, 'partial resync: FastResync'",
+        "DCO, 'has a DCO: may need a full resync'",
+        "NONE, 'no log: full resync'"
     })
     void saysWhichLogMakesItShort(VolumeLog log, String words) {
         assertThat(row(log, OptionalDouble.empty(), 0).state()).isEqualTo("SYNC, " + words);
@@ -65,7 +65,7 @@ class RecoveryRowsTest {
 
     @Test
     void showsNoProgressWithoutAPercentageOrBlocks() {
-        assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 0).left()).isEqualTo("not begun, or nobody says");
+        assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 0).left()).isEqualTo("not started, or no progress reported");
     }
 
     @Test

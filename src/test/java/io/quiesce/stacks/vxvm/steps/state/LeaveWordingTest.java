@@ -116,7 +116,7 @@ class LeaveWordingTest {
                         tuple(1, "vx-1", "switch the service group oradb to vx-2.lab"),
                         tuple(2, "vx-1", "take the service group web offline"),
                         tuple(3, "vx-1", "stop collector"),
-                        tuple(4, "vx-1", "wait until nobody uses a shared volume"),
+                        tuple(4, "vx-1", "wait until no shared volume is in use"),
                         tuple(5, "vx-2", "become CFS primary of /oradata"),
                         tuple(6, "vx-1", "take the service group ora_mnt offline, which unmounts its file systems"),
                         tuple(7, "vx-1", "unmount /raw"),
@@ -125,7 +125,7 @@ class LeaveWordingTest {
                         tuple(
                                 10,
                                 "vx-1",
-                                "leave the cluster: VCS takes the group cvm offline; from here on there is no way back"),
+                                "leave the cluster: VCS takes the group cvm offline"),
                         tuple(11, "vx-2, vx-3", "confirm that vx-1 has left the cluster"));
     }
 
@@ -134,9 +134,9 @@ class LeaveWordingTest {
         assertThat(leave(BARE, NOTHING_OPEN).steps())
                 .extracting(PlanRow::what)
                 .containsExactly(
-                        "wait until nobody uses a shared volume",
+                        "wait until no shared volume is in use",
                         "check that every volume of every shared disk group is closed",
-                        "leave the cluster; from here on there is no way back",
+                        "leave the cluster",
                         "confirm that vb-2 has left the cluster");
     }
 

@@ -77,7 +77,7 @@ class NodeRoundsTest {
     @Test
     void addsAFullStopOnlyIfItIsMissing() {
         assertThat(NodeRounds.sentence("Device busy")).isEqualTo("Device busy.");
-        assertThat(NodeRounds.sentence("The leave waits: dg/vol is open."))
-                .isEqualTo("The leave waits: dg/vol is open.");
+        assertThat(NodeRounds.sentence("The leave is waiting: dg/vol is open."))
+                .isEqualTo("The leave is waiting: dg/vol is open.");
     }
 }
