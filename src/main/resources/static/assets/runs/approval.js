@@ -1,14 +1,11 @@
 // What the question about a plan has beyond other questions: the headline, the remedy of a blocked plan, and a tick for
 // each warning.
 
-import { rowSentence } from './checks.js';
-import { element, fillIfChanged, showText } from './elements.js';
+import { Consent } from './consent.js';
+import { element, showText } from './elements.js';
 import { approvalSentence, hasOrder } from './order.js';
-import { abridged, isBlocked, planFacts, planOrigin, warningsOf } from './plan.js';
+import { isBlocked, planFacts, planNotices, planOrigin, warningsOf } from './plan.js';
 import { counted } from './words.js';
-
-// Beyond this many warnings, one more tick accepts them all.
-const MAX_SINGLE_TICKS = 10;
 
 // Such as "Shut down ovs-lab now?"
 export function approvalHeadline({ view, starts }, live) {
@@ -18,9 +15,8 @@ export function approvalHeadline({ view, starts }, live) {
 
 export class Approval {
 
-  ticks = element('div', { class: 'ask-ticks', role: 'group', 'aria-label': 'Warnings to accept',
-    onchange: () => this.showGuard() });
-  hint = element('span', { class: 'ask-guard', role: 'status' });
+  hint = element('button', { type: 'button', class: 'plan-link ask-guard', 'aria-live': 'polite',
+    onclick: () => this.focusNextWarning() });
 
   // rejectAndStart: called with the button of the runbook that shall run instead of this plan
   constructor(rejectAndStart) {
@@ -30,13 +26,20 @@ export class Approval {
   update(question, live) {
     const { view } = question.plan;
     Object.assign(this, { question, live, view, blocked: isBlocked(view), warnings: warningsOf(view, live) });
-    fillIfChanged(this.ticks, [view.hash, view.findings, question.mayAnswer], () => this.newTicks());
+    const subject = JSON.stringify([view.hash, this.warnings, this.blocked, question.mayAnswer]);
+    if (subject !== this.consentSubject) {
+      this.consentSubject = subject;
+      this.consent = this.blocked || !question.mayAnswer
+        ? null : new Consent(this.warnings, Boolean(view.cut?.findings), () => this.showGuard());
+    }
     this.showGuard();
   }
 
   facts() {
-    const unchanged = this.blocked ? [element('p', {}, element('strong', { text: 'Nothing was changed.' }))] : [];
-    return [...planFacts(this.view, this.live), ...unchanged, planOrigin(this.view, this.live)];
+    const facts = this.blocked
+      ? [element('p', { text: 'The pre-flight checks below block this plan. Nothing was changed.' }), ...planNotices(this.view)]
+      : planFacts(this.view, this.live);
+    return [...facts, planOrigin(this.view, this.live)];
   }
 
   mayRestart() {
@@ -48,12 +51,11 @@ export class Approval {
     const lead = text => element('p', {}, element('strong', { text }));
     const line = text => element('p', { text });
     if (!this.question.mayAnswer) {
-      return [lead('Somebody else has to answer.')];
+      return [lead('Waiting for someone else to answer.')];
     }
     if (!this.blocked) {
       const count = this.warnings.length;
-      return [lead('Read the plan, then answer below it.'),
-        ...(count > 0 ? [line(`It has ${counted(count, 'warning', 'warnings')} to accept.`)] : [])];
+      return [lead(`Review the plan${count > 0 ? ` and accept ${counted(count, 'warning', 'warnings')}` : ''}, then approve it.`)];
     }
     const button = this.live.plan?.remedies.find(remedy => remedy.blocks)?.button;
     if (!button || !this.mayRestart()) {
@@ -78,37 +80,25 @@ export class Approval {
   }
 
   cost({ value, cost: ofForm = '' }) {
-    const { drainLimit } = this.view;
+    const { drainLimit, stallLimit } = this.view;
+    const stall = stallLimit ? ` or makes no progress for ${stallLimit}` : '';
     const cost = value === 'approve' && hasOrder(this.live.series) ? approvalSentence(this.live.series) : ofForm;
     return value === 'approve' && drainLimit
-      ? `${cost} You are asked again if something fails, or if a wait takes longer than ${drainLimit}.`
+      ? `${cost} You are asked again if a step fails, or if a wait exceeds ${drainLimit}${stall}.`
       : cost;
   }
 
   // Stands where the approval would.
   refusal() {
     return element('div', { class: 'ask-choice' }, element('p', {},
-      element('strong', { text: 'No approval while a check blocks the plan.' }),
+      element('strong', { text: 'A blocked plan cannot be approved.' }),
       ' It holds the cluster lock until it is rejected.'));
   }
 
-  newTicks() {
-    if (this.blocked || !this.question.mayAnswer) {
-      return [];
-    }
-    const tick = (text, onchange) => element('label', {}, element('input', { type: 'checkbox', onchange }),
-      element('span', { text }));
-    const texts = this.warnings.map(row => `I accept: ${abridged(rowSentence(row))}`);
-    if (this.view.cut?.findings) {
-      texts.push('I have read the whole plan, and accept the warnings that are not shown here.');
-    }
-    const tickAll = ({ target }) => this.boxes().forEach(box => { box.checked = target.checked; });
-    return [...texts.map(text => tick(text)),
-      ...(texts.length > MAX_SINGLE_TICKS ? [tick('I accept all of these.', tickAll)] : [])];
-  }
-
-  boxes() {
-    return [...this.ticks.querySelectorAll('input')];
+  focusNextWarning() {
+    const [box] = this.consent.unchecked();
+    box.focus();
+    box.scrollIntoView({ block: 'center' });
   }
 
   // Keeps the button disabled while a warning is not ticked. Returns the hint that says so.
@@ -119,8 +109,7 @@ export class Approval {
   }
 
   showGuard() {
-    const boxes = this.boxes();
-    const open = (boxes.length > MAX_SINGLE_TICKS ? boxes.slice(0, -1) : boxes).filter(box => !box.checked).length;
+    const open = this.consent?.unchecked().length ?? 0;
     if (this.button) {
       this.button.disabled = open > 0;
     }

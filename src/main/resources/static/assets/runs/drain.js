@@ -13,13 +13,14 @@ const DRAINS = {
     name: 'Virtual machines', columns: { what: 'Virtual machine', node: 'Node', state: 'State' },
   },
   flush: {
-    name: 'Flush', columns: { disk: 'Disk', node: 'Node', state: 'State', left: 'Left', what: 'Volume' },
+    name: 'Flush',
+    columns: { file: 'Disk', guest: 'Guest', node: 'Node', state: 'State', left: 'Left to write (max.)', progress: 'Last progress' },
   },
   volumes: {
-    name: 'Open volumes', columns: { what: 'Held by', node: 'Node', state: 'Volume', left: 'What it is' },
+    name: 'Open volumes', columns: { what: 'Held by', node: 'Node', state: 'Volume', left: 'Type' },
   },
   recovery: {
-    name: 'Recovery', columns: { what: 'Volume', node: 'Told by', state: 'State', left: 'Progress' },
+    name: 'Recovery', columns: { what: 'Volume', node: 'Source', state: 'State', left: 'Progress' },
   },
 };
 
@@ -124,7 +125,9 @@ export class DrainView {
     }
   }
 
-  showRows(rows, columns) {
+  showRows(stored, columns) {
+    // Earlier releases stored no file name.
+    const rows = stored.map(row => ({ file: row.disk ?? row.what, ...row }));
     const keys = Object.keys(columns).filter(key => rows.some(row => row[key]));
     show(this.table, rows.length > 0);
     syncChildren(this.head, keys, key => columns[key], key => element('th', { scope: 'col', text: columns[key] }));

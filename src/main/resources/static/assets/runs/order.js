@@ -23,7 +23,7 @@ export function paceSentences(series) {
     return 'The clusters of a tier run together. A failure stops the run before the next tier.';
   }
   const { pauseBetweenMillis, notAfter } = series.options;
-  return ['Stops at the first failure.', pauseBetweenMillis > 0 && `Waits ${roughly(pauseBetweenMillis)} between two.`,
+  return ['Stops at the first failure.', pauseBetweenMillis > 0 && `Waits ${roughly(pauseBetweenMillis)} between nodes.`,
     notAfter && `No node starts after ${shortTime(notAfter)}.`].filter(Boolean).join(' ');
 }
 
@@ -32,7 +32,7 @@ export function approvalSentence(series) {
     return `Covers ${listed(series.turns.map(turn => turn.name), MAX_NAMED_CLUSTERS)}.`;
   }
   return `Covers ${counted(nodeCount(series), 'node', 'nodes')}, and begins with ${turnsOf(series)[0].name}.`
-    + (pausesAfterFirst(series) ? ' After that, somebody must resume the series.' : '');
+    + (pausesAfterFirst(series) ? ' The series then pauses until someone resumes it.' : '');
 }
 
 function headingOf(title, isCanary, index) {

@@ -34,13 +34,20 @@ export const warningsOf = (view, live) =>
 
 // What the reader must know before reading on: why the plan is blocked, or what it does to the nodes.
 export function planFacts(view, live) {
-  const verdict = (applies, className, label, text) =>
-    applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
   // The stored plan has the order of a series in words. Here it has a section.
   const others = hasOrder(live.series) && !isOfSite(live.series) ? scopeSentence(live.series) : view.others;
   return [
     ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), others, view.from])
       .filter(Boolean).map(text => element('p', { text: /[.!?\u2026]$/.test(text) ? text : `${text}.` })),
+    ...planNotices(view),
+  ];
+}
+
+export function planNotices(view) {
+  const verdict = (applies, className, label, text) =>
+    applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
+  return [
+    verdict(view.irreversible && !isBlocked(view), 'plan-blocks plan-irreversible', 'Irreversible.', view.irreversible),
     verdict(view.agreedBy, 'plan-consent', `This is not the plan that ${view.agreedBy} approved.`,
       'That plan was old, so the cluster was checked again, and something has changed.'),
     verdict(view.steps.some(markOf), 'plan-edited', 'This runbook was edited.',
@@ -77,28 +84,29 @@ function powerSentence({ plan, nodes, run }) {
   ].filter(Boolean).join(' ');
 }
 
-export function abridged(text) {
+function abridged(text) {
   return text.length > MAX_FINDING_LENGTH ? `${text.slice(0, MAX_FINDING_LENGTH / 2)}\u2026` : text;
 }
 
 // wholeUrl: the address of the page with the whole plan; null where nothing is folded
 // again: a control that runs the checks again
-export function planLists(view, live, { wholeUrl = null, again = null } = {}) {
+// consent: the checkboxes for the warnings
+export function planLists(view, live, { wholeUrl = null, again = null, consent = null } = {}) {
   ['plan', 'signs'].forEach(name => loadStyle(`runs/${name}.css`));
   const lists = new PlanLists(view, live, wholeUrl);
   const guestColumns = view.from
     ? { node: 'Node', name: 'Name' }
-    : { node: 'Node', name: 'Name', state: 'State', autostart: 'Starts with its node' };
+    : { node: 'Node', name: 'Name', state: 'State', autostart: 'Autostart' };
   return element('div', { class: 'plan' },
     lists.notChecked(),
     element('div', { class: 'plan-columns' },
       element('div', {},
-        lists.table('changes', 'What has changed since then', { change: 'Change', where: 'Where', what: 'What' }),
-        lists.checks(again),
+        lists.table('changes', 'Changes since the approval', { change: 'Change', where: 'Where', what: 'Detail' }),
+        lists.checks(again, consent),
         lists.nodes(),
-        lists.table('volumes', 'Shared volumes that are open on the node, and who holds them',
-          { volume: 'Volume', holder: 'Held by', kind: 'What it is' }),
-        lists.table('vms', `Virtual machines that will be ${view.from ? 'started' : 'stopped'}`, guestColumns)),
+        lists.table('volumes', 'Open shared volumes',
+          { volume: 'Volume', holder: 'Held by', kind: 'Type' }),
+        lists.table('vms', `Virtual machines to ${view.from ? 'start' : 'stop'}`, guestColumns)),
       lists.steps()));
 }
 
@@ -110,13 +118,14 @@ export function planNotChecked(view, live) {
 export const planNodes = (view, live) => new PlanLists(view, live, null).nodes();
 
 export function planFingerprint(view) {
-  return element('p', { class: 'plan-small plan-fingerprint' }, 'Fingerprint of the plan: ',
+  return element('p', { class: 'plan-small plan-fingerprint' }, 'Plan fingerprint: ',
     element('code', { text: view.hash }));
 }
 
 export function planWithHeading(view, live, wholeUrl, headingTag) {
   return element('div', { class: 'plan plan-alone' },
-    element(headingTag, { text: `Plan: ${view.title}` }), ...planFacts(view, live), planOrigin(view, live),
+    element(headingTag, { text: `Plan: ${view.title}` }),
+    ...(isBlocked(view) ? planNotices(view) : planFacts(view, live)), planOrigin(view, live),
     planLists(view, { ...live, nodes: [] }, { wholeUrl }), planFingerprint(view));
 }
 
@@ -134,7 +143,7 @@ class PlanLists {
     const total = this.view.cut?.[list];
     const cutNotice = total && element('p', { class: 'plan-verdict plan-consent' },
       element('strong', { text: `Only the first ${this.view[list].length} of ${total} are shown.` }),
-      ' An approval covers all of them. ', this.linkToWhole('Open the whole plan.'));
+      ' An approval covers all of them. ', this.linkToWhole('Open the full plan.'));
     return element('section', { class: `plan-${list}` },
       element('div', { class: 'plan-head' },
         element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary)), control),
@@ -173,7 +182,7 @@ class PlanLists {
       ...rows.map(row => element('div', {}, this.nodeNames(row.subjects), `: ${row.sentence}`)));
   }
 
-  checks(again) {
+  checks(again, consent) {
     const { notChecked, problems, passed } = checkRows(this.view, this.live.run.cluster);
     const counts = Object.keys(STATUS_WORDS)
       .map(status => [countOf([...problems, ...passed], row => row.status === status), status])
@@ -183,14 +192,17 @@ class PlanLists {
     const checked = madeAt && checkedAgo(madeAt, counts.length > 0 ? ' \u00b7 ' : '');
     const isQuiet = passed.length === 0 && problems.every(row => row.status === 'note');
     const isComplete = notChecked.length === 0 && !this.view.cut?.findings;
-    const verdict = isComplete ? 'Nothing stands in the way.' : 'The checks that could be made have passed.';
-    const rows = [...problems.map((row, index) => this.problem(row, problems.slice(0, index))),
+    const verdict = isComplete ? 'All checks passed.' : 'The other checks passed.';
+    const warnings = problems.filter(row => row.severity === 'needs consent');
+    const rows = [
+      ...problems.map((row, index) => this.problem(row, problems.slice(0, index), consent?.ofWarnings[warnings.indexOf(row)])),
       passed.length > 0 ? this.passed(passed) : null,
       isQuiet ? checkRow({ status: 'ok' }, acrossRow(verdict)) : null];
-    return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked], element('ul', {}, ...rows), again);
+    return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked],
+      element('div', {}, element('ul', {}, ...rows), ...consent?.further ?? []), again);
   }
 
-  problem(row, earlier) {
+  problem(row, earlier, tick) {
     const { name, sentence, subjects, results } = row;
     const text = name ? rowSentence(row) : sentence;
     const isRepeated = this.remedyText(row) !== '' && earlier.some(each => this.remedyText(each) === this.remedyText(row));
@@ -199,7 +211,7 @@ class PlanLists {
       element('span', { class: 'plan-name' }, name ?? this.nodeNames(subjects)),
       element('div', { class: 'plan-wide' },
         this.folded(text.length > MAX_FINDING_LENGTH, summary, text), isRepeated ? ' Same remedy.' : null,
-        this.objects(row), isRepeated ? null : this.remedy(row)),
+        this.objects(row), isRepeated ? null : this.remedy(row), tick),
       results.length > 0 ? this.more('Output', results.flatMap(output)) : null);
   }
 
@@ -257,8 +269,7 @@ class PlanLists {
     const isPast = step => step.drawn?.status && step.kind !== 'change' && !markOf(step);
     const past = steps.filter(isPast);
     const rows = joinedByNode(steps.filter(step => !isPast(step)));
-    const toCome = rows.filter(step => !step.drawn?.status && markOf(step) !== 'removed');
-    const count = new Set(toCome.map(step => step.order ?? step)).size;
+    const count = new Set(rows.map(step => step.order).filter(Boolean)).size;
     const { series } = this.live;
     const summary = (cut?.steps ? 'shown here: ' : '')
       + (isOfSite(series) ? 'cluster by cluster' : `${counted(count, 'step', 'steps')}, in this order`);
@@ -282,6 +293,7 @@ class PlanLists {
       element('span', { class: 'plan-order', text: step.order ?? '' }),
       element('span', { class: 'plan-label', text: KINDS[step.kind] }),
       element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)]),
+        step.irreversible ? element('span', { class: 'plan-tag plan-forceful', text: 'Irreversible' }) : null,
         this.needsCommand(step) ? element('code', { text: ` ${abridged(drawn.command)}` }) : null),
       element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
         drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
@@ -332,7 +344,7 @@ function checkRow({ status, severity }, ...cells) {
 
 function output({ command, subject, output: text }) {
   return [element('p', { class: 'plan-small' }, `${subject}: `, element('code', { text: command })),
-    element('pre', { text: text || 'It printed nothing.' })];
+    element('pre', { text: text || 'No output.' })];
 }
 
 // A stack lists a step once for each node. Those that happen together become one row.
@@ -378,7 +390,7 @@ function drawnSentence({ name, purpose, script, when, repeats, parallel, after, 
     ['Not run', mark === 'removed' && 'the shipped runbook has this step here']].filter(([, text]) => text);
   return [
     element('span', { class: 'plan-name', text: name }), purpose ? quiet(`: ${purpose}`) : null,
-    tag(MARKS[mark], 'plan-mark'), tag(status, ''), tag(forceful && 'Forceful', 'plan-forceful'),
+    tag(MARKS[mark], 'plan-mark'), tag(status, ''), tag(forceful && 'Forced', 'plan-forceful'),
     script?.sentence ? small(` ${script.sentence}`) : null,
     ...remarks.map(([label, text]) => element('p', { class: 'plan-small', text: `${label}: ${text}` })),
   ];

@@ -3,21 +3,20 @@
 
 import { Approval, approvalHeadline } from './approval.js';
 import { fetchBar, showOpenQuestions } from './bar.js';
-import { element, syncChildren, setHeadline, setText, show, showText } from './elements.js';
+import { element, syncChildren, setHeadline, show, showText } from './elements.js';
+import { Field } from './field.js';
+import { paragraphs, renderPart, replaceParts, risks, table } from './parts.js';
 import { isBlocked, planFingerprint, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
 import { startAfterEnd } from './starting.js';
 import { bundleLink } from './support.js';
 import { loadStyle } from './vendored.js';
-import { clock, minute, showAges, zoneName } from './words.js';
+import { age, capitalized, showAges } from './words.js';
 
 const POLL_MILLIS = 5000;
-const INITIAL_ROWS = 10;
 const MESSAGE_MILLIS = 10000;
-const MINUTE = 60000;
 // No other answer stands out: a retry, or an answer to an editor's question, may repeat a disruption.
 const SAFE_ANSWERS = ['approve', 'wait', 'resume', 'put-back', 'refuse'];
-const GRAVE_SEVERITIES = ['blocks', 'needs consent'];
 
 export class Questions {
 
@@ -28,6 +27,7 @@ export class Questions {
     Object.assign(this, { section, only, onAnswered });
     this.source = new RunSource(section.dataset.run);
     this.views = new Map();
+    this.runs = new Map();
     this.message = element('p', { class: 'ask-said', role: 'status', hidden: true });
     this.list = element('div');
     section.classList.add('ask-all');
@@ -48,11 +48,21 @@ export class Questions {
       // On the page of a series, the plan may be that of a node's run.
       const withPlan = open.find(question => question.plan);
       this.live = withPlan ? await new RunSource(withPlan.run).live({ commands: 0 }) : null;
+      await this.loadRuns(open);
       this.update(open.filter(question => this.only === null || question.task === this.only));
       await this.updateBar(open);
       this.showTrouble(null);
     } catch (error) {
       this.showTrouble(error);
+    }
+  }
+
+  // A question needs only the names of its run, so these are loaded once.
+  async loadRuns(open) {
+    for (const { run } of open) {
+      if (!this.runs.has(run)) {
+        this.runs.set(run, this.live?.run.id === run ? this.live : await new RunSource(run).live({ commands: 0 }));
+      }
     }
   }
 
@@ -124,19 +134,15 @@ export class Questions {
   }
 }
 
-// Repeats the findings of a form, except notes, above the buttons.
-function risks(parts) {
-  const grave = parts.flatMap(({ rows, severities }) =>
-    rows.filter((_, index) => GRAVE_SEVERITIES.includes(severities[index])));
-  return grave.length === 0 ? [] : [element('ul', { class: 'ask-risks' },
-    ...grave.map(([importance, ...what]) =>
-      element('li', {}, element('strong', { text: `${importance}: ` }), what.join(': '))))];
+// The section of the manual; and the support bundle, except at a plan that can be approved.
+export function supportOffer({ run, plan, help }) {
+  return [element('p', { class: 'ask-hint ask-help' },
+    element('a', { href: urlOf(help.slice(1)), target: '_blank', rel: 'noopener', text: 'Help with this question' }),
+    ...(plan && !isBlocked(plan.view) ? [] : [' \u00b7 ', bundleLink(run)]))];
 }
 
-// A person may want help before deciding, at any question but a plan that can be approved.
-export function supportOffer({ run, plan }) {
-  return plan && !isBlocked(plan.view) ? [] : [element('p', { class: 'ask-hint' }, bundleLink(run))];
-}
+// Tasklist's router would swallow a link without a target.
+const link = (href, text) => element('a', { href, text, target: '_self' });
 
 class Question {
 
@@ -145,24 +151,24 @@ class Question {
     this.states = {};
     this.id = `question-${question.task}`;
     this.title = element('h2', { id: this.id });
-    this.intro = element('div', { class: 'ask-why' });
+    this.intro = element('div', { class: 'ask-why', tabindex: '0', role: 'group', 'aria-label': 'Facts' });
+    this.origin = element('p', { class: 'ask-hint ask-origin' });
+    this.items = element('div', { class: 'ask-items', tabindex: '0', role: 'group', 'aria-label': 'Affected items' });
     this.advice = element('div', { class: 'ask-now' });
     this.choices = element('div', { class: 'ask-choices', role: 'group', 'aria-label': 'Your answer' });
     this.formHost = element('div', { class: 'ask-asked', hidden: true });
     this.parts = element('div', { class: 'ask-parts' });
-    this.word = element('span', { text: 'Waits for a person' });
     this.approval = question.plan && new Approval(button => this.rejectAndStart(button));
+    const top = [this.origin, element('div', { class: 'ask-what' }, this.title), this.intro, this.advice];
+    const commands = `${new RunSource(question.run).address()}#step=${encodeURIComponent(question.activity)}`;
     this.host = element('article', { class: 'ask-one', 'aria-labelledby': this.id },
-      element('div', { class: 'ask-top-line' },
-        element('p', { class: 'ask-sign' },
-          element('span', { class: 'ask-bubble', 'aria-hidden': 'true' }), this.word),
-        element('div', { class: 'ask-what' }, this.title, this.intro),
-        this.advice),
       // A plan is read before it is answered.
       ...(question.plan
-        ? [this.parts, element('div', { class: 'ask-approval' }, this.approval.ticks, this.choices, this.formHost),
+        ? [...top, this.parts, element('div', { class: 'ask-approval' }, this.choices, this.formHost),
           planFingerprint(question.plan.view)]
-        : [this.choices, this.formHost, this.parts]));
+        : [element('div', { class: 'ask-screen' }, ...top, this.items, this.choices), this.formHost, this.parts,
+          element('p', {}, link(commands, 'Commands of this step'))]),
+      ...supportOffer(question));
   }
 
   // Rebuilds only what differs: somebody may be reading, or typing.
@@ -171,10 +177,10 @@ class Question {
     const { person, who, mayAnswer, choices, fields, plan } = question;
     const { live } = this.questions;
     this.approval?.update(question, live);
-    setHeadline(this.title, plan ? approvalHeadline(plan, live) : question.title);
-    this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, linesOf(question, 'advice'), minutesWaited(question), plan && live.plan],
+    setHeadline(this.title, plan ? approvalHeadline(plan, live) : headline(question, this.questions.runs.get(question.run)));
+    this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, linesOf(question, 'advice'), plan && live.plan],
       () => this.showAdvice());
-    this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],
+    this.rebuildIfChanged('parts', [question.parts, mayAnswer, plan, plan && live.plan],
       () => (plan ? this.showPlan() : this.showParts()));
     this.rebuildIfChanged('choices', [choices, fields, mayAnswer], () => this.showChoices());
     if (plan) {
@@ -193,43 +199,50 @@ class Question {
 
   showAdvice() {
     const { question } = this;
-    const ofChild = question.node && element('p', {}, 'The series waits for ',
-      element('a', { href: new RunSource(question.run).address(), text: `the run of ${question.node}` }), '.');
-    const remarks = [question.whyNot, ageSentence(question), question.person && `${question.person} has it open.`];
+    const remarks = [question.who, question.whyNot, question.person && `Claimed by ${question.person}.`];
+    this.origin.replaceChildren(element('span', {}, ...this.breadcrumb(), 'Asked ', age(question.since), '. ',
+      remarks.filter(Boolean).join(' ')));
+    const [first, ...rest] = instruction(question).split(/(?<=[.!?])(?= )/);
     this.advice.replaceChildren(
-      element('h3', { text: 'What to do now' }),
-      ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: instruction(question) }))]),
-      ...(ofChild ? [ofChild] : []),
-      element('p', { class: 'ask-hint', text: [question.who, ...remarks].filter(Boolean).join(' ') }),
-      ...supportOffer(question));
+      ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: first }), ...rest)]));
   }
 
-  // A leading text and the situation of the cluster go above the buttons; all other parts go below them.
+  // The page of a run names it already, but not the child run of a series.
+  breadcrumb() {
+    const { question, questions } = this;
+    const run = questions.runs.get(question.run)?.run;
+    if (!run || (questions.only === null && !question.node)) {
+      return [];
+    }
+    const name = `${run.runbook.name} (version ${run.runbook.version})${run.node ? ` on ${run.node}` : ''}`;
+    return [...(run.cluster ? [link(urlOf(`clusters/${encodeURIComponent(run.cluster)}`), run.cluster), ' / '] : []),
+      link(new RunSource(run.id).address(), name), ' \u00b7 '];
+  }
+
+  // A leading text and the first table go above the buttons; all other parts go below them.
   showParts() {
-    const parts = this.question.parts.filter(part => part.kind !== 'advice' && part.kind !== 'situation');
-    const [first, ...others] = parts;
-    const startsWithText = first?.kind === 'text';
-    this.intro.replaceChildren(...paragraphs(startsWithText ? first.lines : []), ...risks(parts),
-      ...paragraphs(linesOf(this.question, 'situation')));
-    this.parts.replaceChildren(...(startsWithText ? others : parts).map(renderPart));
-    show(this.parts, this.parts.childElementCount > 0);
+    const parts = this.question.parts.filter(part => part.kind !== 'advice');
+    const facts = parts[0]?.kind === 'text' && !parts[0].label ? parts[0] : null;
+    const items = parts.find(part => part.kind === 'table');
+    this.intro.replaceChildren(...paragraphs(facts?.lines ?? []), ...risks(parts));
+    show(this.intro, this.intro.childElementCount > 0);
+    this.items.replaceChildren(...(items ? [table(items)] : []));
+    show(this.items, items?.rows.length > 0);
+    const rest = parts.filter(part => part !== facts && part !== items);
+    replaceParts(this.parts, [...rest.filter(part => !part.label), ...rest.filter(part => part.label)]);
   }
 
   // The plan comes from the database. What an editor's form shows is set apart, because it may contradict the plan.
   showPlan() {
     const { plan: { view, whole, repeatedByForm }, parts } = this.question;
-    const formPart = part => (part.kind === 'table'
-      ? element('details', {}, element('summary', { text: part.label || 'Table' }), ...expandableTable(part))
-      : renderPart(part));
     const ofForm = repeatedByForm || parts.length === 0 ? [] : [element('div', { class: 'ask-of-form' },
       element('h3', { text: 'From the runbook\u2019s form. You approve the plan above, not this.' }),
-      ...parts.map(formPart))];
+      ...parts.map(renderPart))];
     const lists = planLists(view, this.questions.live,
-      { wholeUrl: urlOf(whole.slice(1)), again: this.approval.checkAgain() });
+      { wholeUrl: urlOf(whole.slice(1)), again: this.approval.checkAgain(), consent: this.approval.consent });
     this.parts.replaceChildren(lists, ...ofForm);
     this.host.classList.add('ask-plan');
     this.host.classList.toggle('ask-blocked', this.approval.blocked);
-    setText(this.word, this.approval.blocked ? 'Blocked' : 'Waits for a person');
   }
 
   // Leaves the lists alone, in which the reader may have unfolded something.
@@ -291,7 +304,7 @@ class Question {
     const submitButton = element('button', {
       type: 'submit', class: choice.force ? 'ask-force' : 'ask-first', text: choice.label,
     });
-    const backButton = element('button', { type: 'button', text: 'Back', onclick: () => this.closeForm(choiceButton) });
+    const backButton = element('button', { type: 'button', text: 'Cancel', onclick: () => this.closeForm(choiceButton) });
     const form = element('form', { novalidate: true, 'aria-label': choice.label },
       ...fields.map(field => field.host), commentLabel, comment, refusal,
       element('div', { class: 'ask-buttons' }, submitButton, backButton));
@@ -312,7 +325,7 @@ class Question {
       return [];
     }
     const id = `${this.id}-comment`;
-    const text = needsComment ? 'Why? It is kept with your decision.' : 'Comment, if you like';
+    const text = needsComment ? 'Reason (recorded with your decision)' : 'Comment (optional)';
     return [
       element('label', { for: id, text }),
       element('textarea', { id, rows: 3, maxlength: 2000, required: needsComment, 'aria-describedby': refusal.id }),
@@ -321,7 +334,7 @@ class Question {
 
   submit(choice, { fields, comment, submitButton, refusal }) {
     if (choice.needsComment && comment.value.trim() === '') {
-      showText(refusal, 'Say why in a few words.');
+      showText(refusal, 'Enter a reason.');
       comment.focus();
       return;
     }
@@ -353,52 +366,6 @@ class Question {
   }
 }
 
-// One value that a form asks for beside the decision.
-class Field {
-
-  constructor(field, id) {
-    this.key = field.key;
-    this.type = field.type;
-    this.input = field.options.length > 0 ? selectFor(field, id) : inputFor(field, id);
-    if (field.type === 'checkbox') {
-      this.input.checked = field.initial === true;
-    } else if (field.options.length === 0 && field.initial !== null) {
-      this.input.value = field.initial;
-    }
-    this.host = element('div', { class: 'ask-field' },
-      element('label', { for: id, text: field.label || field.key }), this.input,
-      field.description ? element('p', { class: 'ask-hint', text: field.description }) : null);
-  }
-
-  value() {
-    if (this.type === 'checkbox') {
-      return this.input.checked;
-    }
-    if (this.input.multiple) {
-      return [...this.input.selectedOptions].map(option => option.value);
-    }
-    if (this.input.value === '') {
-      return null;
-    }
-    return this.type === 'number' ? Number(this.input.value) : this.input.value;
-  }
-}
-
-function selectFor({ type, required, options, initial }, id) {
-  const multiple = type === 'checklist' || type === 'taglist';
-  const entries = required || multiple ? options : [{ value: '', label: '' }, ...options];
-  return element('select', { id, required, multiple }, ...entries.map(({ value, label }) =>
-    element('option', { value, text: label, selected: String(initial ?? '') === value })));
-}
-
-function inputFor({ type, required }, id) {
-  if (type === 'textarea') {
-    return element('textarea', { id, rows: 3, required });
-  }
-  const inputType = type === 'number' || type === 'checkbox' ? type : 'text';
-  return element('input', { id, required, type: inputType, step: type === 'number' ? 'any' : null });
-}
-
 function choiceClass(choice, choices) {
   if (choice.force) {
     return 'ask-force';
@@ -407,39 +374,19 @@ function choiceClass(choice, choices) {
   return isFirst && choices.length > 1 && SAFE_ANSWERS.includes(choice.value) ? 'ask-first' : 'ask-other';
 }
 
-function paragraphs(lines) {
-  return lines.map(text => element('p', { text }));
-}
-
-function renderPart(part) {
-  if (part.kind === 'text' || part.kind === 'advice') {
-    return element('div', { class: 'ask-text' }, ...paragraphs(part.lines));
+// Drops the cluster before the title, which stands above it. A leading node name keeps its case.
+function headline({ title }, live) {
+  const [, cluster, problem] = title.match(/^([^\s/:]+)(?:\/[^:]+)?: (.+)$/s) ?? [];
+  if (!problem || cluster !== live?.run.cluster) {
+    return title;
   }
-  const content = part.kind === 'output' ? [element('pre', { text: part.lines.join('\n') })] : expandableTable(part);
-  return element('div', {}, element('h3', { text: part.label }), ...content);
-}
-
-function expandableTable({ columns, rows }) {
-  if (rows.length === 0) {
-    return paragraphs(['Nothing.']);
-  }
-  const filled = [...columns.keys()].filter(index => rows.some(row => row[index]));
-  const tableRow = row => element('tr', {},
-    ...filled.map(index => element('td', { 'data-label': columns[index], text: row[index] })));
-  const head = element('thead', {},
-    element('tr', {}, ...filled.map(index => element('th', { scope: 'col', text: columns[index] }))));
-  const body = element('tbody', {}, ...rows.slice(0, INITIAL_ROWS).map(tableRow));
-  const hiddenRows = rows.slice(INITIAL_ROWS);
-  const moreButton = element('button', {
-    type: 'button', class: 'ask-more-rows', text: `Show ${hiddenRows.length} more`,
-    onclick: () => { body.append(...hiddenRows.map(tableRow)); moreButton.remove(); },
-  });
-  return [element('table', {}, head, body), hiddenRows.length > 0 ? moreButton : null];
+  const [word] = problem.split(' ');
+  return /^[a-z]+$/.test(word) && !live.nodes.some(node => node.name === word) ? capitalized(problem) : problem;
 }
 
 function troubleSentence(error) {
   return error.status === 401
-    ? 'Your session has ended. Load this page again to log in.'
+    ? 'Your session has expired. Reload this page to log in.'
     : `The questions may be out of date: ${error.message}. Trying again.`;
 }
 
@@ -450,26 +397,10 @@ function linesOf({ parts }, kind) {
 function instruction(asked) {
   const { question, mayAnswer, choices } = asked;
   if (!mayAnswer) {
-    return 'Somebody else has to answer.';
+    return 'Waiting for someone else to answer.';
   }
   const isOwnRequest = question === 'Task_ConfirmForce' && choices.every(choice => choice.value === 'refuse');
-  return isOwnRequest ? 'Call a second person.' : linesOf(asked, 'advice').join(' ') || 'Answer below.';
-}
-
-function ageSentence(question) {
-  const minutes = minutesWaited(question);
-  if (minutes < 1) {
-    return 'Asked just now.';
-  }
-  const hours = Math.floor(minutes / 60);
-  const age = hours < 2 ? `${minutes} min` : `${hours} h ${minutes % 60} min`;
-  return hours < 12
-    ? `Asked ${age} ago, at ${clock(question.since).slice(0, 5)} ${zoneName(question.since)}.`
-    : `Asked ${minute(question.since)} ${zoneName(question.since)}.`;
-}
-
-function minutesWaited(question) {
-  return Math.floor(Math.max(0, Date.now() - new Date(question.since)) / MINUTE);
+  return isOwnRequest ? 'Ask a second person to confirm.' : linesOf(asked, 'advice').join(' ') || 'Choose an answer.';
 }
 
 document.querySelectorAll('section#questions[data-run]').forEach(section => new Questions(section, {

@@ -38,7 +38,7 @@ function table(rows) {
   const columns = [...new Set(rows.flatMap(Object.keys))];
   const headers = columns.map(name => element('th', { scope: 'col', text: labelOf(name) }));
   const tableRow = row => element('tr', {}, ...columns.map(name => element('td', {}, renderValue(row[name]))));
-  return scrollingTable('What was shown', element('tr', {}, ...headers), element('tbody', {}, ...rows.map(tableRow)));
+  return scrollingTable('Values shown', element('tr', {}, ...headers), element('tbody', {}, ...rows.map(tableRow)));
 }
 
 // Turns "startedBy" into "Started by".

@@ -5,7 +5,7 @@ import { showTimes } from './words.js';
 for (const input of document.querySelectorAll('[data-pattern]')) {
   const { pattern } = input.dataset;
   const check = () => input.setCustomValidity(
-    input.value === '' || new RegExp(pattern).test(input.value) ? '' : `Expected a text that matches ${pattern}`);
+    input.value === '' || new RegExp(pattern).test(input.value) ? '' : `Enter a value that matches ${pattern}`);
   input.addEventListener('input', check);
   check();
 }

@@ -58,11 +58,11 @@ class OpenTab {
     const source = new RunSource(run);
     this.stopUpdates = this.fill(this.host, source, instance, error => this.showError(error), this.context);
     this.host.append(element('p', {},
-      element('a', { href: source.address(), target: '_blank', rel: 'noopener', text: 'Everything about this run' })));
+      element('a', { href: source.address(), target: '_blank', rel: 'noopener', text: 'Open the run' })));
   }
 
   showError(error) {
-    showText(this.trouble, error && `The run cannot be shown just now: ${error.message}. Trying again.`);
+    showText(this.trouble, error && `The run cannot be loaded: ${error.message}. Trying again.`);
   }
 
   close() {

@@ -248,7 +248,7 @@ class RestAccessIT extends WithDecideRunbook {
         assertThat(as("approver")
                         .post(task + "/claim", "{\"userId\":\"approver\"}")
                         .body())
-                .contains("operator has claimed this task. Whoever may answer it can take it over from operator.");
+                .contains("operator has claimed this task. Anyone who may answer it can take it over from operator.");
 
         assertThat(assignee()).isEqualTo("operator");
     }
@@ -304,7 +304,7 @@ class RestAccessIT extends WithDecideRunbook {
             HttpResponse<String> answer = as(login).post(task + door, bodies.get(door));
 
             assertThat(answer.statusCode()).as(door).isEqualTo(403);
-            assertThat(answer.body()).contains(login + " cannot ", "People answer a task");
+            assertThat(answer.body()).contains(login + " cannot ", "Answer the task");
         }
     }
 

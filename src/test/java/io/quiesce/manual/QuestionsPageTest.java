@@ -2,10 +2,14 @@ package io.quiesce.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.runbooks.questions.QuestionHelp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +32,30 @@ class QuestionsPageTest {
         assertThat(explained()).isNotEmpty().containsExactlyInAnyOrderElementsOf(shipped());
     }
 
+    @Test
+    void eachQuestionLinksToTheSectionWithItsNameAndItsAnswers() throws IOException {
+        Map<String, String> sections = Stream.of(
+                        Files.readString(Path.of("docs/questions.md")).split("\n### "))
+                .collect(Collectors.toMap(QuestionsPageTest::path, section -> section));
+
+        assertThat(sections).containsKey(QuestionHelp.path(Question.CUSTOM, "own-form", "Task_Own"));
+        assertThat(tasks()).isNotEmpty().allSatisfy(task -> {
+            Question type = Question.named(String.join("", property(task, Question.PROPERTY)))
+                    .orElse(Question.CUSTOM);
+            assertThat(sections.get(QuestionHelp.path(type, task.getCamundaFormRef(), task.getId())))
+                    .as(task.getId())
+                    .startsWith(task.getName())
+                    .contains(property(task, "choices").stream()
+                            .map(choice -> "(`" + choice + "`)")
+                            .toList());
+        });
+    }
+
+    private static String path(String section) {
+        String heading = section.split("\n", 2)[0].toLowerCase(Locale.ROOT);
+        return "/manual/questions#" + heading.replaceAll("[^\\w -]", "").replace(' ', '-');
+    }
+
     private static Set<Answer> explained() throws IOException {
         return Stream.of(Files.readString(Path.of("docs/questions.md")).split("\n### "))
                 .flatMap(section -> {
@@ -41,12 +69,15 @@ class QuestionsPageTest {
     }
 
     private static Set<Answer> shipped() throws IOException {
+        return tasks().stream().flatMap(QuestionsPageTest::answers).collect(Collectors.toSet());
+    }
+
+    private static List<UserTask> tasks() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("processes"))) {
             return files.filter(file -> file.toString().endsWith(".bpmn"))
                     .flatMap(file ->
                             Bpmn.readModelFromFile(file.toFile()).getModelElementsByType(UserTask.class).stream())
-                    .flatMap(QuestionsPageTest::answers)
-                    .collect(Collectors.toSet());
+                    .toList();
         }
     }
 

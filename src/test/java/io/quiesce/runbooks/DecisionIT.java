@@ -129,10 +129,10 @@ class DecisionIT {
                         .doesNotContain("somebody else", "off already"));
         refused(
                 () -> answer("olga", Map.of("decision", "confirm")),
-                "The task 'Confirm force' needs another person than olga, who asked for it.");
+                "The task 'Confirm force' needs someone other than olga, who asked for it.");
         refused(
                 () -> answer("adam", Map.of("decision", "confirm")),
-                "The task 'Confirm force' needs somebody of the group 'approver'; adam is in administrator.");
+                "The task 'Confirm force' needs a member of the group 'approver'; adam is in administrator.");
         answer("bert", Map.of("decision", "confirm"), "administrator", "approver");
 
         assertThat(runs.isOver(run)).isTrue();
@@ -170,7 +170,7 @@ class DecisionIT {
         answer("olga", Map.of("decision", "destroy", "comment", "nobody can reach the machine"));
         task = runs.awaitTask(run, "Task_AskBert").getId();
 
-        refused(() -> answer("olga", Map.of("decision", "confirm")), "needs another person than olga");
+        refused(() -> answer("olga", Map.of("decision", "confirm")), "needs someone other than olga");
         answer("bert", Map.of("decision", "confirm"), "administrator", "approver");
 
         // the renamed task is recorded under the standard id

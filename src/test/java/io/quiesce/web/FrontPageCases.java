@@ -104,11 +104,11 @@ interface FrontPageCases extends TidyUpRuns {
                 .isEqualTo(front.indexOf("q-warn\">the oldest broom"))
                 .isPositive();
         assertThat(front)
-                .containsPattern("href=\"/\\?all=true\">\\d+ more, which wait less long</a>")
+                .containsPattern("href=\"/\\?all=true\">\\d+ more</a>")
                 .containsPattern("href=\"/\\?all=true\">\\d+ more, which began earlier</a>");
         assertThat(get("arno", "/?all=true").body())
                 .contains("href=\"/runs/" + first + "\"")
-                .doesNotContain(" more, which");
+                .doesNotContain(" more</a>");
     }
 
     @Test

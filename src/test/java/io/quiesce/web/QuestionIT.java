@@ -90,7 +90,7 @@ class QuestionIT extends WithPages {
         HttpResponse<String> refused = answer("aude", task(), "{\"decision\": \"wait\"}");
 
         assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).contains("You may read this question, not answer it.");
+        assertThat(refused.body()).contains("You do not have permission to answer this question.");
         assertThat(decisions()).isEmpty();
     }
 
@@ -145,7 +145,7 @@ class QuestionIT extends WithPages {
         HttpResponse<String> late = answer("olga", task, "{\"decision\": \"wait\"}");
 
         assertThat(late.statusCode()).isEqualTo(409);
-        assertThat(late.body()).contains("it has been answered already");
+        assertThat(late.body()).contains("it was already answered");
         assertThat(answer("olga", "no-such-task", "{}").statusCode()).isEqualTo(404);
     }
 
@@ -159,7 +159,7 @@ class QuestionIT extends WithPages {
         assertThat(question("arno").at("/choices/0/cost").asText()).contains("What is not written is lost.");
         assertThat(question("arno").at("/choices/0/force").asBoolean()).isTrue();
         assertThat(answer("olga", task(), "{\"decision\": \"confirm\"}").body())
-                .contains("needs another person than olga");
+                .contains("needs someone other than olga");
 
         assertThat(answer("olga", task(), "{\"decision\": \"refuse\"}").statusCode())
                 .isEqualTo(200);
@@ -176,7 +176,7 @@ class QuestionIT extends WithPages {
         runtime().createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
         assertThat(notes(run))
-                .contains("The question 'Confirm force' closed by itself: the run goes on without an answer.");
+                .contains("The question 'Confirm force' closed by itself: the run continues without an answer.");
         assertThat(jdbc().sql("select count(*) from decision where root_id = ? and force_request is not null"
                                 + " and (confirm_task_id is null or confirmed_by is not null)")
                         .param(run)

@@ -99,7 +99,7 @@ public final class PlanChanges {
         without(agreed.acts(), now.acts())
                 .forEach(act -> changes.add(new PlanChange("will not be done any more", act.where(), act.what())));
         if (changes.isEmpty()) {
-            String what = "The same is done, with other details, such as the id of a machine.";
+            String what = "The steps are the same, but details differ, such as the id of a virtual machine.";
             changes.add(new PlanChange("differs", now.cluster(), what));
         }
         return changes;

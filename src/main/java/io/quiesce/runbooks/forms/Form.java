@@ -110,6 +110,10 @@ public final class Form {
         return component.at("/properties/quiesce").asText().equals("tasklist");
     }
 
+    static boolean isDetails(JsonNode component) {
+        return component.at("/properties/quiesce").asText().equals("details");
+    }
+
     static boolean isAdvice(JsonNode component) {
         return component.at("/properties/quiesce").asText().equals("advice");
     }

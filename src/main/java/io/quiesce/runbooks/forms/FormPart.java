@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One block of the form's content.
  *
- * @param label the caption of a table or an output; empty for a text
+ * @param label the caption of a table or an output; a text has one only if pages fold it
  * @param lines the paragraphs of a text, or the lines of an output
  * @param columns the column headings of a table
  * @param rows the rows of a table, with one cell for each column

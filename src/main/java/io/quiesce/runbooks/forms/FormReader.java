@@ -88,6 +88,11 @@ public final class FormReader {
                                 FormPartKind.advice,
                                 "",
                                 FormText.paragraphs(component.path(TEXT).asText(), feel)));
+                    } else if (Form.isDetails(component)) {
+                        parts.add(new FormPart(
+                                FormPartKind.text,
+                                "Details",
+                                FormText.paragraphs(component.path(TEXT).asText(), feel)));
                     } else {
                         text(component.path(TEXT).asText());
                     }

@@ -40,6 +40,13 @@ public final class AskedQuestion {
         return of(task).idAt(Objects.toString(task.getTaskDefinitionKey(), ""));
     }
 
+    static String helpPath(TaskEntity task) {
+        String form = activity(task)
+                .map(activity -> (String) activity.getProperty(FORM))
+                .orElse("");
+        return QuestionHelp.path(of(task), form, Objects.toString(task.getTaskDefinitionKey(), ""));
+    }
+
     /** Returns empty if the task names no choices. */
     public static Optional<Question> of(ActivityImpl activity) {
         return choices(activity).map(choices -> choices.declared().orElseGet(() -> guess(activity, choices)));

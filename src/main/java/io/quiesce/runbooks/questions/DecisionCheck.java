@@ -221,7 +221,7 @@ public final class DecisionCheck {
         if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     runId,
-                    "The question '%s' closed by itself: the run goes on without an answer.".formatted(task.getName()));
+                    "The question '%s' closed by itself: the run continues without an answer.".formatted(task.getName()));
         }
     }
 
@@ -245,6 +245,10 @@ public final class DecisionCheck {
             String disk = row.path("disk").asText();
             if (!disk.isEmpty() && row instanceof ObjectNode volume) {
                 volume.put("what", disk + ", " + row.path("what").asText());
+            }
+            if (row.has("file") && !row.has("size") && row instanceof ObjectNode volume) {
+                // an empty cell would read as nothing to lose
+                volume.put("size", "unknown");
             }
         }
         return rows;

@@ -59,7 +59,7 @@ public record PlainQuestion(String sentence, String detail) {
         for (FormPart part : parts) {
             if (part.kind() == FormPartKind.text) {
                 part.lines().forEach(line -> sentences.add(withFullStop(line)));
-            } else {
+            } else if (part.kind() != FormPartKind.advice) {
                 if (!part.rows().isEmpty()) {
                     sentences.add(withFullStop(part.label() + ": " + rows(part.rows())));
                 }

@@ -37,11 +37,11 @@ record SecondPerson(String task, Optional<String> requester, SamePerson same) {
         if (isWhoAsked(person)) {
             return choice.equals(REFUSE)
                     ? Optional.empty()
-                    : Optional.of("The task '%s' needs another person than %s, who asked for it."
+                    : Optional.of("The task '%s' needs someone other than %s, who asked for it."
                             .formatted(task, requester.get()));
         }
         if (!groups.contains(APPROVER)) {
-            return Optional.of("The task '%s' needs somebody of the group '%s'; %s is in %s."
+            return Optional.of("The task '%s' needs a member of the group '%s'; %s is in %s."
                     .formatted(task, APPROVER, person, groups.isEmpty() ? "no group" : String.join(", ", groups)));
         }
         return Optional.empty();

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param choices the choices open to this person; all choices if the person may not answer
  * @param comment the label of the comment field
  * @param fields the form's input fields other than the decision and the comment
+ * @param help the path of its section in the manual
  */
 public record TaskQuestion(
         String question,
@@ -26,7 +27,8 @@ public record TaskQuestion(
         List<FormPart> parts,
         List<OfferedChoice> choices,
         String comment,
-        List<FormField> fields) {
+        List<FormField> fields,
+        String help) {
 
     public TaskQuestion {
         parts = List.copyOf(parts);
@@ -34,7 +36,7 @@ public record TaskQuestion(
         fields = List.copyOf(fields);
     }
 
-    static TaskQuestion of(String question, AskedForm form, List<OfferedChoice> choices, Optional<String> refusal) {
+    static TaskQuestion of(String question, AskedForm form, List<OfferedChoice> choices, Optional<String> refusal, String help) {
         return new TaskQuestion(
                 question,
                 refusal.isEmpty(),
@@ -43,6 +45,7 @@ public record TaskQuestion(
                 form.parts(),
                 choices,
                 form.comment(),
-                form.fields());
+                form.fields(),
+                help);
     }
 }

@@ -142,14 +142,14 @@ public final class TaskQuestions {
                     .map(choice -> choice.force() ? choice.refusedBecause(ServiceAccounts.NO_PERSON) : choice)
                     .toList();
         }
-        return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot);
+        return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot, AskedQuestion.helpPath(task));
     }
 
     private String whyNoRight(TaskEntity task, Respondent reader) {
         return clusterRules
                 .ofRun(TaskRun.of(task))
                 .refusal(ClusterRight.ANSWER, reader.groups())
-                .orElse("You may read this question, not answer it.");
+                .orElse("You do not have permission to answer this question.");
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */

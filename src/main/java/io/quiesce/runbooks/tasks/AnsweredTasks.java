@@ -173,7 +173,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
             if (person != null) {
                 TaskEntity task = context.getTaskManager().findTaskById(taskId);
                 throw RequestRefused.notAllowed(
-                                "%s cannot %s. People answer a task, or give it back.".formatted(person, operation))
+                                "%s cannot %s. Answer the task, or unclaim it.".formatted(person, operation))
                         .inRun(task == null ? "" : TaskRun.of(task));
             }
             return null;

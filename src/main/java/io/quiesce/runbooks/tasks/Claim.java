@@ -45,7 +45,7 @@ final class Claim extends ClaimTaskCmd {
         }
         if (assignee != null && !assignee.equals(person)) {
             return Optional.of(
-                    "%s has claimed this task. Whoever may answer it can take it over from %1$s.".formatted(assignee));
+                    "%s has claimed this task. Anyone who may answer it can take it over from %1$s.".formatted(assignee));
         }
         return Optional.empty();
     }

@@ -28,7 +28,7 @@ record HolderChange(String person, String task, @Nullable String before, @Nullab
         }
         return Optional.of(
                 after == null
-                        ? "%s took the task '%s' away from %s. Nobody has it open now.".formatted(person, task, before)
+                        ? "%s took the task '%s' away from %s. It is now unassigned.".formatted(person, task, before)
                         : "%s took the task '%s' over from %s.".formatted(person, task, before));
     }
 }

@@ -74,7 +74,7 @@ final class TaskAnswer {
                     throw problem;
                 }
                 if (tried == TRIES) {
-                    throw RequestRefused.notNow("The run moves on just now; answer again.");
+                    throw RequestRefused.notNow("The run is busy. Send your answer again.");
                 }
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
             }
@@ -120,8 +120,8 @@ final class TaskAnswer {
 
     private static String tooLateSentence(HistoricTaskInstanceEntity task) {
         String why = TaskEntity.DELETE_REASON_COMPLETED.equals(task.getDeleteReason())
-                ? "it has been answered already"
-                : "the run does not wait for an answer any more";
-        return "The task '%s' is over: %s. This answer does not count.".formatted(task.getName(), why);
+                ? "it was already answered"
+                : "the run no longer needs an answer";
+        return "The task '%s' is closed: %s. Your answer was not recorded.".formatted(task.getName(), why);
     }
 }

@@ -28,7 +28,7 @@ final class TaskComment {
         }
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task == null) {
-            throw RequestRefused.notNow("This task is over, and takes no remarks any more.");
+            throw RequestRefused.notNow("This task is closed, and accepts no more comments.");
         }
         if (!TaskRights.mayWork(task, context)) {
             throw RequestRefused.notAllowed("%s may not answer the task '%s', and so may not comment on it either."

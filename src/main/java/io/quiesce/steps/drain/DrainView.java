@@ -9,6 +9,8 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.drain.Drains.Outlook;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -17,6 +19,8 @@ import java.util.List;
  * @param name the name under which the whole list is stored
  * @param title the label of the wait; empty if its form has a title of its own
  * @param sentence what the polled check last said; empty for any other wait
+ * @param status how long it has waited or stalled, in one sentence
+ * @param stallLimit how long it may make no progress before a person is asked
  * @param trend the progress so far, in one sentence
  * @param nodes the nodes on which something is left
  * @param forecast how long the rest will take; empty if unknown
@@ -30,6 +34,8 @@ record DrainView(
         long total,
         String why,
         String verdict,
+        String status,
+        String stallLimit,
         String trend,
         String nodes,
         String forecast,
@@ -39,12 +45,12 @@ record DrainView(
 
     private static final int NAMED_NODES = 6;
 
-    static DrainView of(String name, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    static DrainView of(String name, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows, Duration stallLimit) {
         Sample latest = progress.latest();
         boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";
         String forecast = outlook.forecast()
-                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
+                .map(left -> "about " + Durations.text(left) + " more at this rate")
                 .orElse("");
         return new DrainView(
                 name,
@@ -55,6 +61,8 @@ record DrainView(
                 latest.total(),
                 stuck ? "stuck" : "limit",
                 stuck ? "stuck" : pace,
+                status(progress),
+                Durations.text(stallLimit),
                 trend(progress, rows),
                 nodes(rows, latest.left()),
                 stuck ? "" : forecast,
@@ -63,13 +71,28 @@ record DrainView(
                 rows);
     }
 
+    private static String status(DrainProgress progress) {
+        if (progress.verdict() != DrainVerdict.STUCK) {
+            Duration waited = Duration.between(
+                    progress.samples().get(0).at(), progress.latest().at());
+            return "Still waiting after %s.".formatted(rounded(waited));
+        }
+        return progress.stuckAfter().isZero()
+                ? "Waiting alone will not help."
+                : "No progress for %s.".formatted(rounded(progress.quietFor()));
+    }
+
+    private static String rounded(Duration time) {
+        return Durations.text(time.truncatedTo(time.toMinutes() < 2 ? ChronoUnit.SECONDS : ChronoUnit.MINUTES));
+    }
+
     /** The rows may be only some of what is left. */
     private static String nodes(List<DrainRow> rows, long left) {
         List<String> nodes =
                 rows.stream().map(DrainRow::node).distinct().sorted().toList();
         return nodes.isEmpty()
                 ? "unknown nodes"
-                : Naming.firstFew(nodes, NAMED_NODES) + (rows.size() < left ? ", and perhaps on other nodes" : "");
+                : Naming.firstFew(nodes, NAMED_NODES) + (rows.size() < left ? ", and possibly others" : "");
     }
 
     private static String trend(DrainProgress progress, List<DrainRow> rows) {

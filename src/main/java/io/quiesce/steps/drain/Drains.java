@@ -154,7 +154,7 @@ public final class Drains {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
-    private static Outcome outcome(
+    private Outcome outcome(
             String drain, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         DrainVerdict verdict = progress.verdict();
         return Outcome.done(
@@ -162,7 +162,7 @@ public final class Drains {
                         "drained", verdict == DrainVerdict.DRAINED,
                         "drainStuck", verdict == DrainVerdict.STUCK,
                         "nextSample", progress.pause(outlook.forecast()).toString()),
-                Map.of("drain", DrainView.of(drain, title, progress, outlook, bounded(rows))));
+                Map.of("drain", DrainView.of(drain, title, progress, outlook, bounded(rows), settings.stuckAfter())));
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */

@@ -44,7 +44,7 @@ final class ApprovePlanRule implements DecisionRule {
         }
         return blocking(plan.get()).isEmpty()
                 ? Optional.empty()
-                : Optional.of("Something blocks this plan. Reject it, fix the cause, and start again.");
+                : Optional.of("A pre-flight check blocks this plan. Reject it, fix the cause, and start again.");
     }
 
     private static List<Finding> blocking(StoredPlan kept) {
@@ -70,9 +70,9 @@ final class ApprovePlanRule implements DecisionRule {
         List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
         if (!blocking.isEmpty()) {
             throw RequestRefused.wrong(
-                            "The plan cannot be approved while something blocks it: %s Fix that, reject this plan and start again."
+                            "The plan cannot be approved while it is blocked: %s Fix that, reject this plan and start again."
                                     .formatted(Finding.sentences(blocking, NAMED)))
-                    .withBrief("The plan cannot be approved while something blocks it.");
+                    .withBrief("The plan cannot be approved while it is blocked.");
         }
         plans.approve(runId, person);
         machines.approve(runId);

@@ -178,7 +178,7 @@ final class RenewOldPlan implements Step {
         }
         String verdict = verdict(
                 agreed,
-                waited.isPresent() ? "made before the run's time" : "older than " + Durations.text(settings.freshFor()),
+                waited.isPresent() ? "made before the scheduled start" : "older than " + Durations.text(settings.freshFor()),
                 changes.size());
         if (changes.isEmpty()) {
             plans.approve(runId, agreed.by());
@@ -199,8 +199,8 @@ final class RenewOldPlan implements Step {
 
     private String verdict(AgreedPlan agreed, String age, int changes) {
         String result = changes == 0
-                ? "The plan still holds."
-                : "%s %s, so a person decides again."
+                ? "The plan is still valid."
+                : "%s %s, so the plan needs a new approval."
                         .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
         return "The plan that %s approved was %s, so the pre-flight checks were repeated. %s"
                 .formatted(agreed.by(), age, result);

@@ -115,7 +115,7 @@ public final class ShippedDifferences {
         if (!withoutLabels(row).equals(withoutLabels(shipped))) {
             differences.add("as: " + shipped.command());
         } else if (!row.scriptDigest().equals(shipped.scriptDigest())) {
-            differences.add("with another text of the script");
+            differences.add("with a different script");
         }
         return differences.isEmpty() ? row : row.marked(RowMark.CHANGED, "shipped " + String.join(", ", differences));
     }

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param whyNot why that user may not answer; empty if the user may
  * @param title the heading of the form, or else the name of the task
  * @param plan the plan that the question approves; null for other questions
+ * @param activity the id of the task in its diagram
+ * @param help the path of its section in the manual
  */
 public record OpenQuestion(
         String run,
@@ -45,7 +47,9 @@ public record OpenQuestion(
         List<OfferedChoice> choices,
         String comment,
         List<FormField> fields,
-        @Nullable QuestionPlan plan) {
+        @Nullable QuestionPlan plan,
+        String activity,
+        String help) {
 
     OpenQuestion(
             String run,
@@ -76,6 +80,8 @@ public record OpenQuestion(
                         .toList(),
                 asked.comment(),
                 asked.fields(),
-                plan);
+                plan,
+                task.activity(),
+                asked.help());
     }
 }

@@ -79,7 +79,7 @@ public final class RunQuestions {
         return open(runId, visitor).stream()
                 .filter(question -> question.task().equals(taskId))
                 .findFirst()
-                .orElseThrow(() -> RequestRefused.notNow("This question is over, so your answer does not count."));
+                .orElseThrow(() -> RequestRefused.notNow("This question is already closed. Your answer was not recorded."));
     }
 
     private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
@@ -89,7 +89,7 @@ public final class RunQuestions {
             QuestionPlan plan = plans.of(task.id()).orElse(null);
             List<FormPart> situation = Stream.of(cluster)
                     .filter(its -> plan == null && !its.isEmpty())
-                    .map(its -> situations.at(runId, its, task))
+                    .flatMap(its -> situations.at(runId, its, task).stream())
                     .toList();
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
@@ -120,7 +120,7 @@ public final class RunQuestions {
         } catch (AuthorizationException noRight) {
             String why = noRight instanceof ReservedRight reserved
                     ? reserved.getMessage()
-                    : "You may read this question, not answer it.";
+                    : "You do not have permission to answer this question.";
             throw RequestRefused.notAllowed(why).asRecorded();
         }
     }

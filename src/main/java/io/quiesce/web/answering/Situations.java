@@ -39,7 +39,7 @@ final class Situations {
         this.seen = seen;
     }
 
-    FormPart at(String runId, String cluster, OpenTask task) {
+    List<FormPart> at(String runId, String cluster, OpenTask task) {
         List<OpenChange> open = changes.of(cluster);
         // an older state says nothing about a cluster that the run has worked on since
         String state = status.latest(cluster)
@@ -49,20 +49,21 @@ final class Situations {
                 .orElseGet(() -> NodeWords.presence(seen.all().stream()
                         .filter(node -> node.target().cluster().equals(cluster))
                         .toList()));
-        List<String> lines = Stream.of(
-                        state, (NodeWords.reboots(reboots.of(List.of(runId))) + " " + changed(phrases(open))).strip())
+        List<String> lines = Stream.of(state, NodeWords.reboots(reboots.of(List.of(runId))))
                 .filter(line -> !line.isEmpty())
                 .toList();
-        return new FormPart(FormPartKind.situation, "", lines);
+        String count = open.isEmpty() ? "no recorded changes" : Naming.counted(open.size(), "change");
+        return List.of(
+                new FormPart(FormPartKind.situation, "", lines),
+                new FormPart(FormPartKind.situation, "Still in effect: " + count, List.of(changed(phrases(open)))));
     }
 
     private static String changed(List<String> open) {
         if (open.isEmpty()) {
-            return "Quiesce has no record of anything that it must put back.";
+            return "Quiesce has recorded no changes that need to be reverted.";
         }
         String named = open.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
-        return "Changed by Quiesce, and still in effect: %s%s."
-                .formatted(named, open.size() > MAX_NAMED ? "; and more" : "");
+        return "Changed by Quiesce: %s%s.".formatted(named, open.size() > MAX_NAMED ? "; and more" : "");
     }
 
     /** Changes that differ only in their nodes, or in the names of their things, share a phrase. */

@@ -40,6 +40,6 @@ final class QuestionApi {
             @RequestParam Optional<String> plan,
             @RequestBody Map<String, @Nullable Object> answer) {
         questions.answer(runId, taskId, plan, answer);
-        return new AnswerReceipt(runId, taskId, "Your answer was taken.");
+        return new AnswerReceipt(runId, taskId, "Your answer was recorded.");
     }
 }

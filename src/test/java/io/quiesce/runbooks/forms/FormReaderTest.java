@@ -33,16 +33,15 @@ class FormReaderTest {
 
     @Test
     void readsTheHeadingTheTextAndTheRowsOfALongFlush() throws IOException {
-        String volume = "vpool1/5e1c3f0a-0d7b-4c51-9f2e-0b6a2f4d7c11";
-        List<String> row = List.of("db7.raw of db7", "ovs-e1", "on its way to the backend", "1.2 GiB", volume);
+        List<String> row = List.of("db7.raw", "db7", "ovs-e1", "not in the backend yet", "1.2 GiB", "12 min ago");
         AskedForm form = shipped("decide-long-flush");
 
-        assertThat(form.title()).startsWith("ovs-lab: ");
+        assertThat(form.title()).isEqualTo("ovs-lab: 3 of 11 volumes are not flushed yet");
         assertThat(form.parts())
                 .filteredOn(part -> part.kind() == FormPartKind.table)
                 .singleElement()
                 .satisfies(table -> {
-                    assertThat(table.columns()).hasSize(5);
+                    assertThat(table.columns()).hasSize(6);
                     assertThat(table.rows()).hasSize(3).contains(row);
                 });
         assertThat(form.parts())
@@ -63,7 +62,8 @@ class FormReaderTest {
     @ValueSource(strings = {"drain", "flush", "recovery", "vm-drain"})
     void aQuestionAboutALongDrainBeginsWithWhatIsKnown(String name) throws IOException {
         assertThat(shipped("decide-long-" + name).parts().get(0).lines().get(0))
-                .containsPattern("\\d .*; the last one (finished|let go) \\d+ (s|min) ago\\.");
+                .containsPattern("^(No progress for|Still waiting after) \\d+ min\\.");
+        assertThat(shipped("decide-long-" + name).choices().get(0).cost()).contains("10 min without progress");
     }
 
     @Test
@@ -71,10 +71,10 @@ class FormReaderTest {
         assertThat(shipped("decide-long-drain").parts())
                 .flatExtracting(FormPart::lines)
                 .noneMatch(line -> line.startsWith("Forecast"))
-                .anyMatch(line -> line.startsWith("Since"));
+                .anyMatch(line -> line.startsWith("Waiting since"));
         assertThat(shipped("decide-long-vm-drain").parts())
                 .flatExtracting(FormPart::lines)
-                .contains("Forecast: about 10 min more, if it goes on like this");
+                .contains("Forecast: about 10 min more at this rate");
     }
 
     @Test
@@ -82,7 +82,7 @@ class FormReaderTest {
         assertThat(shipped("decide-long-flush").choices())
                 .extracting(FormChoice::value)
                 .containsExactly("wait", "proceed", "abandon");
-        assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("Another person must confirm it");
+        assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("A second person must confirm");
     }
 
     static List<String> shippedForms() throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlainQuestionTest {
 
     private static TaskQuestion form(String task, String title, List<FormPart> parts, List<OfferedChoice> choices) {
-        return new TaskQuestion(task, true, "", title, parts, choices, "", List.of());
+        return new TaskQuestion(task, true, "", title, parts, choices, "", List.of(), "");
     }
 
     private static String detail(FormPart... parts) {

@@ -25,7 +25,7 @@ class SecondPersonTest {
     @Test
     void isNeverTheOneWhoAsked() {
         assertThat(refusal("confirm", "olga", "approver"))
-                .contains("The task 'Confirm force' needs another person than olga, who asked for it.");
+                .contains("The task 'Confirm force' needs someone other than olga, who asked for it.");
         assertThat(refusal("confirm", "Olga", "approver")).isNotEmpty();
         assertThat(refusal("", "olga", "approver")).isNotEmpty();
     }
@@ -38,7 +38,7 @@ class SecondPersonTest {
     @Test
     void isNobodyOutsideTheGroup() {
         assertThat(refusal("confirm", "adam", "administrator"))
-                .contains("The task 'Confirm force' needs somebody of the group 'approver'; adam is in administrator.");
+                .contains("The task 'Confirm force' needs a member of the group 'approver'; adam is in administrator.");
         assertThat(refusal("refuse", "adam")).get().asString().endsWith("adam is in no group.");
     }
 

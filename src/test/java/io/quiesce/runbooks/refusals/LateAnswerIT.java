@@ -106,8 +106,8 @@ class LateAnswerIT {
         assertThat(given).hasValue(1);
         isTooLate(
                 late,
-                "The task 'Decide long drain' is over: the run does not wait for an answer any more."
-                        + " This answer does not count.");
+                "The task 'Decide long drain' is closed: the run no longer needs an answer."
+                        + " Your answer was not recorded.");
         assertThat(decisions()).isEmpty();
         assertThat(tasks.createTaskQuery().processInstanceId(run).list())
                 .extracting("taskDefinitionKey")
@@ -122,7 +122,7 @@ class LateAnswerIT {
 
         isTooLate(
                 late,
-                "The task 'Decide long drain' is over: it has been answered already. This answer does not count.");
+                "The task 'Decide long drain' is closed: it was already answered. Your answer was not recorded.");
         assertThat(decisions()).containsExactly("bert abandon");
     }
 
@@ -130,8 +130,8 @@ class LateAnswerIT {
     void isRefusedAsTooLateOnceTheTaskIsCompleted() {
         complete();
 
-        isTooLate(catchThrowable(this::complete), "it has been answered already");
-        isTooLate(catchThrowable(() -> as("olga", () -> forms.submitTaskForm(task, ABANDON))), "answered already");
+        isTooLate(catchThrowable(this::complete), "it was already answered");
+        isTooLate(catchThrowable(() -> as("olga", () -> forms.submitTaskForm(task, ABANDON))), "already answered");
     }
 
     @Test

@@ -26,6 +26,6 @@ class ClaimTest {
     @Test
     void refusesToClaimWhatSomebodyElseHasJustClaimed() {
         assertThat(Claim.refusal("olga", "olga", "bert"))
-                .contains("bert has claimed this task. Whoever may answer it can take it over from bert.");
+                .contains("bert has claimed this task. Anyone who may answer it can take it over from bert.");
     }
 }

@@ -20,7 +20,7 @@ class HolderChangeTest {
     @Test
     void saysWhoFreedTheTaskOfSomebodyElse() {
         assertThat(byOlga("bert", null))
-                .contains("olga took the task 'Approve plan' away from bert. Nobody has it open now.");
+                .contains("olga took the task 'Approve plan' away from bert. It is now unassigned.");
     }
 
     @Test

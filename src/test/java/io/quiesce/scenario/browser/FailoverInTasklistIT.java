@@ -61,7 +61,7 @@ class FailoverInTasklistIT extends LayoutScenarioIT {
         tasklist.openStartForm(runbook, cluster());
         tasklist.select("Node", "vf-2");
         tasklist.fill("Reason", "New HBA");
-        tasklist.fill("Ask me when", drainLimit);
+        tasklist.fill("Timeout", drainLimit);
         tasklist.start();
         tasklist.opensWithAnswersInSight("Approve plan");
         JsonNode runs = new Desk(port, "auditor")

@@ -62,6 +62,29 @@ public record OurPages(RealBrowser browser) {
                         Map.of("width", SMALL, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     }
 
+    public void onALaptop() {
+        browser.driver()
+                .executeCdpCommand(
+                        "Emulation.setDeviceMetricsOverride",
+                        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** Returns the text of the question's headline, advice and choices that are off the screen or covered. */
+    public String questionOutOfSight() {
+        waitUntil(page -> page.findElement(By.className("ask-choices"))
+                .getCssValue("display")
+                .equals("grid"));
+        return String.valueOf(
+                browser.driver()
+                        .executeScript(
+                                """
+                return [...document.querySelectorAll('.ask-what h2, .plan-irreversible, .ask-now, .ask-choice')].filter(part => {
+                  const { left, width, top, bottom } = part.getBoundingClientRect();
+                  return [top + 2, bottom - 2].some(y => !part.contains(document.elementFromPoint(left + width / 2, y)));
+                }).map(part => part.textContent).join(' | ');
+                """));
+    }
+
     public void fitOnASmallScreen() {
         assertThat(number("return window.innerWidth")).isEqualTo(SMALL);
         assertThat(number("return document.documentElement.scrollWidth"))

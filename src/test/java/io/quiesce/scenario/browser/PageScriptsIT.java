@@ -213,7 +213,7 @@ class PageScriptsIT {
             const questions = new Questions(document.body.appendChild(document.createElement('section')));
             questions.stop();
             const ask = question => questions.update([{
-              run: 'r', task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', parts: [], fields: [], choices: [], ...question,
+              run: 'r', task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', help: '/manual/questions', parts: [], fields: [], choices: [], ...question,
             }]);
             """;
 
@@ -222,7 +222,7 @@ class PageScriptsIT {
         String script =
                 """
                 ask({ choices: [
-                  { value: 'approve', label: 'Approve', cost: 'Now.', whyNot: 'Something blocks this plan.' },
+                  { value: 'approve', label: 'Approve', cost: 'Now.', whyNot: 'A pre-flight check blocks this plan.' },
                   { value: 'reject', label: 'Reject', cost: 'Touch nothing.', whyNot: '' },
                 ] });
                 return [...document.querySelectorAll('.ask-choice')].flatMap(each =>
@@ -230,7 +230,7 @@ class PageScriptsIT {
                 """;
 
         assertThat(run(ASK + script))
-                .isEqualTo(List.of("no button", "Something blocks this plan.", "ask-other", "Touch nothing."));
+                .isEqualTo(List.of("no button", "A pre-flight check blocks this plan.", "ask-other", "Touch nothing."));
     }
 
     /** Defines {@code askAbout}, which shows the approval of a plan with these checks. */
@@ -281,7 +281,7 @@ class PageScriptsIT {
                         "Not checked",
                         "pool: <b>Clients</b> are unknown.",
                         "Is up.",
-                        "The checks that could be made have passed."));
+                        "The other checks passed."));
     }
 
     @Test
@@ -305,7 +305,7 @@ class PageScriptsIT {
                 """
                 askAbout([check('Clock', 'c', 'warning', 'needs consent')], [{ severity: 'needs consent', subject: 'n1', text: 'Risk.' }]);
                 const disabled = () => document.querySelector('[data-choice=approve] button').disabled;
-                return [disabled(), ...[...document.querySelectorAll('.ask-ticks input')].map(box => { box.click(); return disabled(); })];
+                return [disabled(), ...[...document.querySelectorAll('.plan-findings li .plan-tick input')].map(box => { box.click(); return disabled(); })];
                 """;
 
         assertThat(run(PLAN + script)).isEqualTo(List.of(true, true, false));
@@ -323,14 +323,14 @@ class PageScriptsIT {
                 };
                 const started = new Promise(resolve => { navigation.onnavigate = event => { event.preventDefault(); resolve(event.destination.url); }; });
                 askAbout([check('Quorum', 'c', 'critical', 'blocks')]);
-                const shown = [...texts('.ask-sign'), ...texts('.ask-one button')];
+                const shown = [...texts('.ask-blocked .ask-choice strong'), ...texts('.ask-one button')];
                 document.querySelector('.ask-remedy').click();
                 return [shown, new URL(await started).search, events];
                 """;
 
         assertThat(run(PLAN + script))
                 .isEqualTo(List.of(
-                        List.of("Blocked", "Start n1…", "Reject"),
+                        List.of("A blocked plan cannot be approved.", "Start n1…", "Reject"),
                         "?node=n1",
                         List.of("reject", "poll", "poll", "poll")));
     }
@@ -371,7 +371,7 @@ class PageScriptsIT {
                 return document.querySelector('.ask-now strong').textContent;
                 """;
 
-        assertThat(run(ASK + script)).isEqualTo("Call a second person.");
+        assertThat(run(ASK + script)).isEqualTo("Ask a second person to confirm.");
     }
 
     /** A load fails while the server restarts. */

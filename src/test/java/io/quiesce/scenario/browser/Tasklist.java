@@ -109,7 +109,7 @@ final class Tasklist {
         see(By.cssSelector(".ask-choice button"));
         assertThat(
                         driver.executeScript(
-                                "return [...document.querySelectorAll('.ask-what h2, .ask-choice button')]"
+                                "return [...document.querySelectorAll('.ask-what h2, .ask-now, .ask-choice button')]"
                                         + ".map(one => one.getBoundingClientRect()).every(box => box.top > 0 && box.bottom < innerHeight - 25)"))
                 .isEqualTo(true);
     }
@@ -140,7 +140,8 @@ final class Tasklist {
 
     /** Accepts each warning of the open plan. */
     void tickWarnings() {
-        driver.findElements(By.cssSelector(".ask-ticks input")).forEach(WebElement::click);
+        By unchecked = By.cssSelector(".plan-tick input:not(:checked)");
+        driver.findElements(unchecked).forEach(any -> click(unchecked));
     }
 
     /** Gives the reason that an answer asks for, and sends it. */
@@ -182,7 +183,9 @@ final class Tasklist {
         comeBack();
         click(card(task));
         see(By.xpath("//h2[normalize-space()='" + task + "']"));
-        click(text("a", "Form"));
+        click(text("a", "Answer"));
+        see(By.className("ask-one"));
+        click(text("button", "Open as a Camunda form"));
         see(By.cssSelector(".task-details .fjs-form, [cam-tasklist-task] .fjs-form"));
         click(text("button", "Claim"));
         // the choices are disabled until the claim has succeeded

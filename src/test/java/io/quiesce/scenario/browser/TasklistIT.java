@@ -68,8 +68,7 @@ class TasklistIT extends ScenarioIT {
 
             tasklist.open("Decide on long flush");
             assertThat(tasklist.shown())
-                    .contains("volumes are not yet in the backend", "No volume has finished", "web01-root.raw of web01")
-                    .containsPattern("vpool[12]/[0-9a-f-]{36}");
+                    .contains("3 of 3 volumes are not flushed yet", "No progress for", "web01-root.raw");
             assertThat(hosts.off()).as("nobody has decided").isEmpty();
             wire.meets(Trouble.CUT);
             pages.sees(By.id("trouble"), "This page may be out of date");
@@ -121,10 +120,7 @@ class TasklistIT extends ScenarioIT {
     }
 
     private Tasklist onALaptop() {
-        browser.driver()
-                .executeCdpCommand(
-                        "Emulation.setDeviceMetricsOverride",
-                        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
+        screen.onALaptop();
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");
         return tasklist;
@@ -148,11 +144,16 @@ class TasklistIT extends ScenarioIT {
         tasklist.press("Approve and start now");
 
         tasklist.opensWithAnswersInSight("Decide on long flush");
-        screen.sees(By.className("ask-why"), "They are on ovs-e1.");
+        screen.reads(By.cssSelector(".ask-what h2"), "3 of 12 volumes are not flushed yet");
+        screen.sees(By.className("ask-items"), "web01-root.raw web01 ovs-e1");
+        screen.sees(By.cssSelector("[data-choice=wait]"), "without progress");
+        assertThat(screen.see(By.linkText("Help with this question")).getDomProperty("href"))
+                .endsWith("/manual/questions#decide-on-long-flush");
         browser.driver().findElement(By.className("ask-force")).click();
         tasklist.showsWithoutScrolling(".ask-asked form");
         tasklist.giveReason("The electricians cannot wait");
         tasklist.opensWithAnswersInSight("Confirm force");
+        assertThat(screen.text(By.className("ask-items"))).contains("unknown").doesNotContain(" 0 B");
         onlyRun("ovs-lab").decide("approver", "Task_ConfirmForce", "confirm");
 
         assertThat(tasklist.warning()).contains("ovs-e1 may hold data");
@@ -195,6 +196,7 @@ class TasklistIT extends ScenarioIT {
         screen.open(port, "/runs/" + run.id());
         screen.sees(By.cssSelector(".ask-what h2"), " 02:00");
         screen.sees(By.cssSelector("[data-choice=approve] button"), " 02:00");
+        assertThat(screen.questionOutOfSight()).isEmpty();
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
@@ -210,10 +212,17 @@ class TasklistIT extends ScenarioIT {
 
         try {
             tasklist.opensWithAnswersInSight("Approve plan");
-            tasklist.showsWithoutScrolling(".plan-steps li:nth-child(2)");
+            tasklist.showsWithoutScrolling(".plan-steps li:nth-child(5)");
+            screen.sees(By.className("plan-irreversible"), "leave the cluster");
+            assertThat(screen.questionOutOfSight()).isEmpty();
+            assertThat(screen.text(By.className("task-card")))
+                    .containsOnlyOnce("GAB ports")
+                    .contains("(version ", "makes no progress for")
+                    .doesNotContain("(v. ");
+            assertThat(screen.text(By.className("nav-tabs"))).contains("Answer").doesNotContain("Form");
             onlyRun("vx-lab/vx-2").decide("operator", "Task_ApprovePlan", "approve");
 
-            tasklist.follows("Node has left cleanly");
+            screen.sees(By.cssSelector("#followed-run h1"), "left cleanly");
             assertThat(tasklist.warning()).contains("close its GAB ports");
         } finally {
             // other tests share this lab
@@ -221,6 +230,36 @@ class TasklistIT extends ScenarioIT {
             jdbc.sql("delete from caution where cluster = 'vx-lab'").update();
             jdbc.sql("delete from open_change where cluster = 'vx-lab'").update();
         }
+    }
+
+    @Test
+    void aRefusedStartNamesTheFieldByItsLabel() {
+        Tasklist tasklist = onALaptop();
+        tasklist.openStartForm("open-vstorage-shutdown", "ovs-lab");
+        tasklist.fill("Reason", "New UPS");
+        tasklist.fill("Start at", "tonight");
+
+        tasklist.press("Start");
+
+        assertThat(tasklist.notice()).contains("started.\nStart at", "tonight").doesNotContain("variable");
+    }
+
+    @Test
+    void cockpitShowsAnActiveRunAndLeadsToOurPageOnceItIsFinished() {
+        Run run = start(SHUTDOWN);
+        run.awaitTask("Task_ApprovePlan");
+        String inCockpit = "/camunda/app/cockpit/default/#/process-instance/" + run.id();
+        screen.logIn(port, "auditor", "lab");
+        screen.open(port, inCockpit);
+        screen.see(By.linkText("Called Process Instances"));
+        screen.see(By.partialLinkText("Finished runs")).click();
+        screen.sees(By.tagName("h1"), "Runs");
+
+        run.decide("operator", "Task_ApprovePlan", "reject");
+        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
+        screen.open(port, inCockpit);
+
+        assertThat(screen.see(By.id("run")).getDomAttribute("data-run")).isEqualTo(run.id());
     }
 
     @Test
@@ -236,7 +275,7 @@ class TasklistIT extends ScenarioIT {
         tasklist.send();
 
         assertThat(tasklist.notice())
-                .contains("The task 'Approve plan' is over: it has been answered already. This answer does not count.");
+                .contains("The task 'Approve plan' is closed: it was already answered. Your answer was not recorded.");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
         tasklist.logOut();
     }

@@ -63,7 +63,7 @@ class ShutdownIT extends ScenarioIT {
         Desk admin = new Desk(port, "admin");
         assertThat(run.answer("admin", "Task_ConfirmForce", Map.of("decision", "confirm"))
                         .message())
-                .contains("needs somebody of the group 'approver'");
+                .contains("needs a member of the group 'approver'");
         admin.put("/engine-rest/group/approver/members/admin", Map.of());
         run.decide("admin", "Task_ConfirmForce", "confirm");
         admin.delete("/engine-rest/group/approver/members/admin");
@@ -116,7 +116,7 @@ class ShutdownIT extends ScenarioIT {
                 .body()
                 .at("/0/choices");
         assertThat(choices.findValuesAsText("value")).containsExactly("approve", "reject");
-        assertThat(choices.at("/0/whyNot").asText()).startsWith("Something blocks this plan.");
+        assertThat(choices.at("/0/whyNot").asText()).startsWith("A pre-flight check blocks this plan.");
         assertThat(choices.at("/1/whyNot").asText()).isEmpty();
         assertThat(hosts.journal("ovs-m3")).isEmpty();
         run.decide("operator", "Task_ApprovePlan", "reject");

@@ -26,7 +26,7 @@ class DrainsTest {
 
     private static DrainView byAmount(Sample... samples) {
         DrainProgress progress = progress(samples);
-        return DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of());
+        return DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of(), progress.stuckAfter());
     }
 
     private static DrainRow done(double percent) {
@@ -37,7 +37,7 @@ class DrainsTest {
         DrainProgress progress = progress(sample(0, 1, 4, first.left()), sample(40, 1, 4, second.left()));
         List<SampledRows> looks = List.of(
                 new SampledRows(BEGUN, List.of(first)), new SampledRows(BEGUN.plusSeconds(40), List.of(second)));
-        return DrainView.of("flush", "", progress, Drains.byPercent(progress, looks), List.of(second));
+        return DrainView.of("flush", "", progress, Drains.byPercent(progress, looks), List.of(second), progress.stuckAfter());
     }
 
     @Test
@@ -52,7 +52,17 @@ class DrainsTest {
     @Test
     void forecastsFromTheAmountThatIsGone() {
         assertThat(byAmount(sample(0, 4, 4, "[]"), sample(40, 2, 4, "[]")).forecast())
-                .isEqualTo("about 40 s more, if it goes on like this");
+                .isEqualTo("about 40 s more at this rate");
+    }
+
+    @Test
+    void tellsAStallFromALongWaitAndNamesTheStallLimit() {
+        DrainView stalled = byAmount(sample(0, 2, 2, "[]"), sample(700, 2, 2, "[]"));
+        DrainView moving = byAmount(sample(0, 2, 2, "[]"), sample(700, 1, 2, "[]"));
+
+        assertThat(stalled.status()).isEqualTo("No progress for 11 min.");
+        assertThat(moving.status()).isEqualTo("Still waiting after 11 min.");
+        assertThat(moving.stallLimit()).isEqualTo("10 min");
     }
 
     @Test
@@ -70,7 +80,7 @@ class DrainsTest {
                 DrainRow.ofDisk("vpool1/5e1c", "ovs-e1", "on its way", "root.raw of web01", OptionalLong.of(700 << 20));
 
         assertThat(disk.left()).isEqualTo("700 MiB");
-        assertThat(DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of(disk))
+        assertThat(DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of(disk), progress.stuckAfter())
                         .trend())
                 .isEqualTo("1 of 2 holders left, root.raw of web01, up to 700 MiB; the last one finished 58 s ago");
     }
@@ -85,7 +95,7 @@ class DrainsTest {
     void forecastsFromThePercentageOfTheRemainingVolume() {
         DrainView shown = byPercent(done(2.6), done(12.6));
 
-        assertThat(shown.forecast()).isEqualTo("about 5 min more, if it goes on like this");
+        assertThat(shown.forecast()).isEqualTo("about 5 min more at this rate");
         assertThat(shown.verdict()).isEqualTo("moving");
     }
 

@@ -177,7 +177,7 @@ class RenewOldPlanTest {
         assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
         assertThat(look.times).isEqualTo(2);
         assertThat(approvedBy()).isEqualTo("olga");
-        assertThat(notes()).singleElement().asString().endsWith("The plan still holds.");
+        assertThat(notes()).singleElement().asString().endsWith("The plan is still valid.");
     }
 
     @Test

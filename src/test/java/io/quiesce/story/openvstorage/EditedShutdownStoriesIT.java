@@ -75,8 +75,8 @@ class EditedShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
                         "operator",
                         "approve",
                         "The plan leaves volumes unflushed.",
-                        "needs another person than operator")
-                .refuses("admin", "approve", "needs somebody of the group 'approver'")
+                        "needs someone other than operator")
+                .refuses("admin", "approve", "needs a member of the group 'approver'")
                 .answerAs("approver", "approve");
 
         run.endsAt("End_EnvironmentIsOff");

@@ -49,7 +49,7 @@ class HealthCheckStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.endsAt(HEALTHY);
         assertThat(run.notes())
-                .contains("The question 'Resolve services' closed by itself: the run goes on without an answer.");
+                .contains("The question 'Resolve services' closed by itself: the run continues without an answer.");
     }
 
     @Test

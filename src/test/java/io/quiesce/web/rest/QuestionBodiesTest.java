@@ -37,7 +37,9 @@ class QuestionBodiesTest {
                 List.of(),
                 "",
                 List.of(),
-                plan);
+                plan,
+                "",
+                "");
         return QuestionBodies.answer(question, new AnswerRequest("approve", null, hash, null));
     }
 

@@ -1,4 +1,4 @@
-// Replaces Cockpit's empty default settings to set our name and add the bar and our tab.
+// Replaces Cockpit's empty default settings to set our name and add the bar and our plugins.
 
 import '../../../../assets/runs/camunda.js';
 
@@ -7,5 +7,5 @@ export default {
     name: 'Quiesce',
     vendor: ' '
   },
-  customScripts: ['scripts/commands/commands.js']
+  customScripts: ['scripts/commands/commands.js', 'scripts/finished/finished.js']
 };

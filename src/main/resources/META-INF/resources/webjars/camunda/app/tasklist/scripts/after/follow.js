@@ -51,7 +51,7 @@ class FollowedRun {
     this.shownTask = parameters().get('task');
     this.trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
     this.link = element('p', {}, element('a', { href: this.source.address(), target: '_blank', rel: 'noopener',
-      text: 'Open the run\u2019s page for its questions, steps, decisions and notes' }));
+      text: 'Open the run' }));
     this.host = element('div', { id: 'followed-run', class: 'q-run q-light' }, this.trouble, this.link);
   }
 
@@ -70,7 +70,7 @@ class FollowedRun {
       await this.showBanner(live);
       showText(this.trouble, null);
     } catch (error) {
-      showText(this.trouble, `What is shown may be out of date: ${error.message}. Trying again.`);
+      showText(this.trouble, `This view may be out of date: ${error.message}. Trying again.`);
     }
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.poll(), this.isSettled ? SLOW_POLL_MILLIS : POLL_MILLIS);
@@ -82,10 +82,8 @@ class FollowedRun {
       this.banner.firstChild.after(this.link);
       this.host.replaceChildren(this.trouble, this.banner);
     }
-    const checkNow = () => this.source.check(live.run.cluster)
-      .then(() => this.poll(), error => showText(this.trouble, error.message));
     if (this.host.isConnected) {
-      showAnswer(live, { checkNow });
+      showAnswer(live, {});
       showAges(this.host);
     }
   }

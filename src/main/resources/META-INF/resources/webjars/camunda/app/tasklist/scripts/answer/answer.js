@@ -15,7 +15,8 @@ export default runTab({
 
   fill(host, source, instance, showError, { taskId }) {
     const section = element('section', { class: 'ask-compact', 'data-run': source.run });
-    host.append(section);
+    host.append(section, element('button', { type: 'button', class: 'open-form', text: 'Open as a Camunda form',
+      onclick: () => document.querySelector('.task-card .nav-tabs > li:nth-child(2) a').click() }));
     const questions = new Questions(section, { only: taskId, onAnswered: () => followRun(source.run) });
     return () => questions.stop();
   },

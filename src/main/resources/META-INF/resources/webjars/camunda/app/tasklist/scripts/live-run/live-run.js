@@ -16,9 +16,9 @@ export default runTab({
 
   fill(host, source, instance, showError) {
     const addSection = title => host.appendChild(element('section', {}, element('h2', { text: title })));
-    const diagram = new RunDiagram(addSection('Where it is'), source, { only: instance });
-    const drain = new DrainView(addSection('What is left'), source, showError);
-    const commands = new CommandList(addSection('Last commands'), source);
+    const diagram = new RunDiagram(addSection('Diagram'), source, { only: instance });
+    const drain = new DrainView(addSection('Remaining'), source, showError);
+    const commands = new CommandList(addSection('Recent commands'), source);
     const stop = source.follow(async live => {
       diagram.update(live);
       await drain.update(live);
