@@ -1,6 +1,6 @@
 # A sample inventory. Keep the clusters that you need, and start Quiesce with --quiesce.inventory=FILE.
 # docs/reference/inventory.md lists every key. Quiesce reads the file again when it changes.
-# The stacks hosts (plain Linux), ceph, open-vstorage and vxvm come with runbooks.
+# The stacks hosts (plain Linux), ceph, open-vstorage, pacemaker, patroni and vxvm come with runbooks.
 
 quiesce:
 
@@ -62,12 +62,12 @@ quiesce:
           timeout: 20m
       # Read-only runs that Quiesce starts by itself. Without a schedule it contacts no host unasked.
       schedule:
-        state: 5m                                       # how often the cluster's state is taken
+        state: 5m                                       # how often the cluster's health is checked
         readiness:                                      # plan-only runs: could this be approved today?
           - { runbook: ceph-shutdown, cron: "0 6 * * mon-fri", variables: { leaveOut: app-1 } }
           - { runbook: ceph-stop-host, node: ce-4, every: 12h }
 
-    # Open vStorage. Its nodes show each kind of power control; all of them work with any stack.
+    # Open vStorage. Its nodes show each way to power on; all of them work with any stack.
     - name: ovs-east
       stack: open-vstorage
       nodes:

@@ -7,15 +7,18 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab check lint diagram inventory verify database status runs plan run follow answer abort support-bundle'
+    words='lab init check lint diagram inventory verify database status runs plan run follow answer abort support-bundle'
     [[ $current == -* ]] && words='--help --version --inventory'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
     words='import keyscan'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == database ]]; then
     words='copy'
+  elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == init && $current != -* ]]; then
+    words='ceph hosts open-vstorage pacemaker patroni vxvm'
   elif [[ $current == -* ]]; then
     case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
       'lab '*) words="--directory --port --pace $shared" ;;
+      'init '*) words="--cluster --user --ssh-config --output $shared" ;;
       'check '*) words="--inventory --connect --cluster $shared" ;;
       'lint '*) words="--inventory $shared" ;;
       'diagram '*) words=$shared ;;

@@ -12,6 +12,7 @@ import io.quiesce.app.cli.client.StatusCommand;
 import io.quiesce.app.cli.client.SupportBundleCommand;
 import io.quiesce.app.cli.database.DatabaseCommand;
 import io.quiesce.app.cli.inventory.CheckCommand;
+import io.quiesce.app.cli.inventory.InitCommand;
 import io.quiesce.app.cli.inventory.InventoryCommand;
 import io.quiesce.app.cli.lint.DiagramCommand;
 import io.quiesce.app.cli.lint.LintCommand;
@@ -32,6 +33,7 @@ public final class Commands {
 
     static {
         // without a server
+        BY_NAME.put("init", () -> InitCommand.class);
         BY_NAME.put("check", () -> CheckCommand.class);
         BY_NAME.put("lint", () -> LintCommand.class);
         BY_NAME.put("diagram", () -> DiagramCommand.class);

@@ -51,6 +51,16 @@ public final class InventoryFile {
         return parse(InventoryText.of(file), file, builtInStacks, home);
     }
 
+    /** Returns the host in the value of a node's {@code address}; empty if the value is invalid. */
+    public static Optional<String> findHost(String address) {
+        return Grammar.place(address).map(Grammar.HostAndPort::host);
+    }
+
+    /** Validates the text that a file would have, like {@link #read(Path, List)}. */
+    public static Inventory parse(String text, Path file, List<Stack> builtInStacks) {
+        return parse(text, file, builtInStacks, home());
+    }
+
     static Inventory parse(String text, Path file, List<Stack> builtInStacks, Path home) {
         List<FaultInInventory> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();

@@ -48,6 +48,7 @@ class CompletionTest {
     @Test
     void completesAPrefixAndLeavesValuesToTheShell() throws Exception {
         assertThat(offered("fol")).containsExactly("follow");
+        assertThat(offered("init pa")).containsExactly("pacemaker", "patroni");
         assertThat(offered("--inv")).containsExactly("--inventory");
         assertThat(offered("status --token-file ")).isEmpty();
     }

@@ -79,15 +79,19 @@ class FirstHourIT {
         assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator)))
                 .as("ansible-inventory, of the package ansible-core")
                 .anyMatch(place -> Files.isExecutable(Path.of(place, "ansible-inventory")));
-        List<String> commands = blocks("sh");
+        List<String> commands = new ArrayList<>(blocks("sh"));
+        String importInstead = commands.remove(1);
         assertThat(commands).hasSize(5).allMatch(command -> command.lines().count() == 1);
         setUpWorkstation();
 
-        type(commands.get(0), "");
+        type(importInstead, "");
         assertThat(folder.resolve("inventory.yml"))
                 .content()
                 .endsWith(blocks("yaml").get(0).replace("ops", "sudoer"));
 
+        Files.delete(folder.resolve("inventory.yml"));
+
+        assertThat(type(commands.get(0).replace("ops", "sudoer"), "")).contains(commands.get(1), commands.get(2));
         assertThat(type(commands.get(1), "yes\nyes\n"))
                 .containsSubsequence(fingerprint(bastion), fingerprint(web1), fingerprint(web2), "Keys added: 3.");
 

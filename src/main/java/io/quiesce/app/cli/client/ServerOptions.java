@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quiesce.app.cli.CommandFailure;
 import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.ShellWord;
 import io.quiesce.core.basics.CaFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -143,6 +144,6 @@ final class ServerOptions {
         if (value == null) {
             return "";
         }
-        return " " + option + " " + (value.matches("[\\w./:@+-]+") ? value : "'" + value.replace("'", "'\\''") + "'");
+        return " " + option + " " + ShellWord.quote(value);
     }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.app.cli.inventory;
 
 import io.quiesce.inventory.Stack;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.steps.OpenVStorageSupport;
 import io.quiesce.stacks.vxvm.Vxvm;
@@ -19,6 +20,16 @@ public final class BuiltInStacks {
 
     public static List<Stack> stacks() {
         return List.of(OpenVStorage.STACK, Vxvm.STACK);
+    }
+
+    /** All stacks with shipped runbooks. Goes by the file names of their status runbooks, since parsing takes a second. */
+    static List<String> shippedIds() {
+        return RunbookFiles.diagramsInJar().texts().keySet().stream()
+                .map(name -> name.replaceFirst("\\.bpmn$", ""))
+                .filter(id -> id.endsWith(Stack.STATUS) && !id.equals(Stack.GENERIC_STATUS))
+                .map(id -> id.substring(0, id.length() - Stack.STATUS.length()))
+                .sorted()
+                .toList();
     }
 
     /** These know their stack and its runbooks, and nothing about runs. */

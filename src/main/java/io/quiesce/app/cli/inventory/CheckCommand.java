@@ -12,11 +12,9 @@ import io.quiesce.inventory.StacksWithoutRunbook;
 import io.quiesce.inventory.yaml.FaultInInventory;
 import io.quiesce.inventory.yaml.InventoryFaults;
 import io.quiesce.inventory.yaml.InventoryFile;
-import io.quiesce.runbooks.folder.RunbookFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -84,15 +82,9 @@ public final class CheckCommand implements Callable<Integer> {
         return "%d cluster%s, %d node%s".formatted(clusters, clusters == 1 ? "" : "s", nodes, nodes == 1 ? "" : "s");
     }
 
-    /** Goes by the names of the shipped files, since parsing them takes a second. Each stack has a status runbook. */
     private static List<String> stacksWithoutRunbook(Inventory inventory) {
-        Set<String> ids = RunbookFiles.diagramsInJar().texts().keySet().stream()
-                .map(name -> name.replaceFirst("\\.bpmn$", ""))
-                .filter(id -> id.endsWith(Stack.STATUS) && !id.equals(Stack.GENERIC_STATUS))
-                .collect(Collectors.toSet());
-        List<String> stacks = ids.stream()
-                .map(id -> id.substring(0, id.length() - Stack.STATUS.length()))
-                .toList();
+        List<String> stacks = BuiltInStacks.shippedIds();
+        List<String> ids = stacks.stream().map(stack -> stack + Stack.STATUS).toList();
         return StacksWithoutRunbook.sentences(inventory, ids, stacks).stream()
                 .map(sentence -> sentence + " Runbooks of your own are not looked at here.")
                 .toList();

@@ -144,7 +144,7 @@ final class ImportCommand implements Callable<Integer> {
             }
         }
         return new AnsibleImport.Choices(
-                stacks, roles, facts, Optional.ofNullable(sshConfig).map(Path::toString), this::fromOutput);
+                stacks, roles, facts, Optional.ofNullable(sshConfig).map(Path::toString), path -> relativeTo(output, path));
     }
 
     private static void require(boolean valid, String what, String value, String expected) {
@@ -160,13 +160,13 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    /** Ansible reads a relative path from the working directory, and Quiesce from the inventory's folder. */
-    private String fromOutput(String path) {
+    /** A relative path is given from the working directory, but Quiesce reads it from the inventory's folder. */
+    static String relativeTo(Path inventory, String path) {
         try {
             if (path.startsWith("~") || Path.of(path).isAbsolute()) {
                 return path;
             }
-            return output.toAbsolutePath()
+            return inventory.toAbsolutePath()
                     .resolveSibling("")
                     .normalize()
                     .relativize(Path.of(path).toAbsolutePath().normalize())

@@ -76,7 +76,8 @@ record ImportedInventory(List<ImportedCluster> clusters, List<Omission> omission
         return flow(entry.getKey()) + ": " + flow(entry.getValue());
     }
 
-    private static String flow(Object value) {
+    /** Writes a value on one line of YAML, in quotes if it needs them. */
+    static String flow(Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream().map(ImportedInventory::pair).collect(Collectors.joining(", ", "{ ", " }"));
         }

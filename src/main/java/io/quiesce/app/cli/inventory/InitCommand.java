@@ -1,0 +1,133 @@
+package io.quiesce.app.cli.inventory;
+
+import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.Exit;
+import io.quiesce.app.cli.ShellWord;
+import io.quiesce.app.cli.Spelling;
+import io.quiesce.app.cli.Text;
+import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InventoryFile;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes a first inventory. It contacts no host, and writes nothing that {@code check} would refuse. */
+@Command(
+        name = "init",
+        description = {"Write a commented inventory for one cluster.", "It never overwrites a file."},
+        footer = {"", "Example: quiesce init ceph ce-1=mon,osd ce-2=mon,osd ce-3=mon,osd --user ops"})
+public final class InitCommand implements Callable<Integer> {
+
+    private static final Path DEFAULT_FILE = Path.of("inventory.yml");
+
+    private final Console console;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "STACK",
+            description = "ceph, hosts (plain Linux), open-vstorage, pacemaker, patroni, vxvm, or your own.")
+    private String stack = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "HOST",
+            description = "A host name or address, optionally followed by :PORT and by =ROLE,ROLE.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name. Default: the stack.")
+    private @Nullable String cluster;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "The SSH user. Any but root needs passwordless sudo.")
+    private @Nullable String user;
+
+    @Option(names = "--ssh-config", paramLabel = "FILE", description = "The ssh_config that the hosts need.")
+    private @Nullable Path sshConfig;
+
+    @Option(names = "--output", paramLabel = "FILE", description = "A new file. Default: inventory.yml.")
+    private Path output = DEFAULT_FILE;
+
+    /** @param next the command to run next */
+    record Report(String file, int nodes, List<String> warnings, String next) {}
+
+    InitCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        List<String> warnings = new ArrayList<>(checkStack());
+        StarterInventory inventory = new StarterInventory(
+                stack,
+                Objects.requireNonNullElse(cluster, stack),
+                HostArgument.parseAll(hosts),
+                Optional.ofNullable(user),
+                Optional.ofNullable(sshConfig).map(file -> ImportCommand.relativeTo(output, file.toString())));
+        warnings.addAll(inventory.warnings());
+        String yaml = inventory.yaml();
+        requireValid(yaml);
+        write(yaml);
+
+        String option = output.equals(DEFAULT_FILE) ? "" : " --inventory " + ShellWord.quote(output.toString());
+        String next = "quiesce inventory keyscan" + option;
+        console.line("Wrote ", output, ": ", CheckCommand.size(1, hosts.size()), ".");
+        warnings.forEach(warning -> console.line(Text.warning("Warning: "), warning));
+        console.line("Review the file. Then trust the host keys, and test the connections:");
+        console.line("  ", Text.bold(next));
+        console.line("  ", Text.bold("quiesce check --connect" + option));
+        console.document(new Report(output.toString(), hosts.size(), warnings, next));
+        return Exit.OK;
+    }
+
+    /** Returns a warning for a stack that is not shipped. It is no error, because users write their own. */
+    private List<String> checkStack() {
+        List<String> shipped = BuiltInStacks.shippedIds();
+        String listed = String.join(", ", shipped);
+        if (!Stack.isWord(stack)) {
+            throw CommandFailure.usage(
+                    "The stack is '%s', expected one of %s, or %s.".formatted(stack, listed, Stack.EXPECTED));
+        }
+        return shipped.contains(stack)
+                ? List.of()
+                : List.of("Quiesce ships no runbooks for the stack '%s', only for %s.%s"
+                        .formatted(stack, listed, Spelling.hint(stack, shipped)));
+    }
+
+    private void requireValid(String yaml) {
+        try {
+            InventoryFile.parse(yaml, output, BuiltInStacks.stacks());
+        } catch (InventoryFaults invalid) {
+            throw CommandFailure.usage(invalid.faults().stream()
+                    .map(fault -> "\n  %s: %s; expected %s".formatted(fault.path(), fault.value(), fault.expected()))
+                    .collect(Collectors.joining("", "Nothing was written, because the inventory would be invalid:", "")));
+        }
+    }
+
+    private void write(String yaml) {
+        if (Files.isDirectory(output)) {
+            throw CommandFailure.usage("--output is the folder '%s', expected a new file.".formatted(output));
+        }
+        try {
+            Files.writeString(output, yaml, StandardOpenOption.CREATE_NEW);
+        } catch (FileAlreadyExistsException e) {
+            throw CommandFailure.fault(output + " already exists, and was not changed. Name a new file with --output.");
+        } catch (IOException e) {
+            throw CommandFailure.fault(
+                    output + " cannot be written. Its folder must exist, be writable and have free space.");
+        }
+    }
+}
