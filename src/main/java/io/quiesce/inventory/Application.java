@@ -21,7 +21,7 @@ public record Application(
         Optional<Set<String>> nodes,
         Optional<Duration> timeout) {
 
-    public static final String EXPECTED_LINE = "a command line for a shell of the node, on one line";
+    public static final String EXPECTED_LINE = "a single-line shell command";
 
     public Application {
         Names.require("application", name);

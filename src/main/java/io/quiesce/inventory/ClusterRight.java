@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ClusterRight {
     START("start runs"),
     ANSWER("answer questions"),
-    ABORT("abort or steer runs");
+    ABORT("abort or control runs");
 
     private final String activity;
 

@@ -13,7 +13,7 @@ public final class FactSyntax {
     public static final String EXPECTED_NAME =
             "a name of letters, digits and '_' that begins with a letter, and none of %s"
                     .formatted(String.join(", ", TAKEN.stream().sorted().toList()));
-    public static final String EXPECTED_VALUE = "a text, or a list of at least one text";
+    public static final String EXPECTED_VALUE = "a string, or a non-empty list of strings";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,63}");
 

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 final class SelectorSentences {
 
     private static final String EXPECTED =
-            "expected '%s', '%s' (the one that the run is about), a role such as master, or several roles and names separated by commas"
+            "expected '%s', '%s' (the run's target node), a role such as master, or several roles and names separated by commas"
                     .formatted(NodeSelector.ALL, NodeSelector.NODE);
 
     private SelectorSentences() {}
@@ -23,7 +23,7 @@ final class SelectorSentences {
 
     static BadSelector ambiguous(String word, Cluster cluster) {
         return new BadSelector(
-                "'%1$s' stands for nodes of the cluster '%2$s', and one of them is called so: give it another name in the inventory, or write '%1$s,%1$s' for this one alone."
+                "'%1$s' is both a selector and the name of a node in the cluster '%2$s'. Rename the node in the inventory, or write '%1$s,%1$s' to select only that node."
                         .formatted(word, cluster.name()));
     }
 
@@ -33,7 +33,7 @@ final class SelectorSentences {
 
     static BadSelector runHasNoNode(Cluster cluster) {
         return new BadSelector(
-                "The run is about the cluster '%s' and not about one node of it, so there is none that '%s' stands for."
+                "The run targets the whole cluster '%s', so '%s' selects nothing."
                         .formatted(cluster.name(), NodeSelector.NODE));
     }
 
@@ -42,7 +42,7 @@ final class SelectorSentences {
     }
 
     static BadSelector unknownNode(String name, Optional<String> nearest, Cluster cluster) {
-        String hint = nearest.map(", perhaps '%s' is meant"::formatted).orElse("");
+        String hint = nearest.map(" (did you mean '%s'?)"::formatted).orElse("");
         String nodes = cluster.nodeNames().stream().sorted().collect(Collectors.joining(", "));
         return new BadSelector(
                 "The cluster '%s' has no node '%s'%s; it has %s.".formatted(cluster.name(), name, hint, nodes));

@@ -74,7 +74,7 @@ class InventoryLimitsTest extends InventoryFolder {
         InventoryFaults faults = refused(ONE_NODE + "        - x\n".repeat(1_200));
 
         assertThat(faults.getMessage())
-                .contains("has 1200 faults")
+                .contains("has 1200 errors")
                 .endsWith("and 200 more")
                 .hasLineCount(1_002);
     }

@@ -70,8 +70,7 @@ class NodeSelectorTest {
     @Test
     void aRunOnAWholeClusterIsAboutNoNode() {
         assertThat(refused("node", OVS))
-                .isEqualTo("The run is about the cluster 'ovs' and not about one node of it, so there is none that"
-                        + " 'node' stands for.");
+                .isEqualTo("The run targets the whole cluster 'ovs', so 'node' selects nothing.");
     }
 
     @Test
@@ -94,7 +93,7 @@ class NodeSelectorTest {
     @ValueSource(strings = {"", " ", "\n"})
     void refusesAnEmptySelector(String nothing) {
         assertThat(refused(nothing, OVS))
-                .isEqualTo("No nodes are given, expected 'all', 'node' (the one that the run is about), a role such as"
+                .isEqualTo("No nodes are given, expected 'all', 'node' (the run's target node), a role such as"
                         + " master, or several roles and names separated by commas.");
     }
 
@@ -112,9 +111,9 @@ class NodeSelectorTest {
 
     @Test
     void suggestsACorrectionForAMisspeltSelector() {
-        assertThat(refused("masters", OVS)).contains("no node 'masters', perhaps 'master' is meant");
-        assertThat(refused("ovs_e1", OVS)).contains("perhaps 'ovs-e1' is meant");
-        assertThat(refused("ALL", OVS)).contains("perhaps 'all' is meant");
+        assertThat(refused("masters", OVS)).contains("no node 'masters' (did you mean 'master'?)");
+        assertThat(refused("ovs_e1", OVS)).contains("did you mean 'ovs-e1'?");
+        assertThat(refused("ALL", OVS)).contains("did you mean 'all'?");
     }
 
     @Test
@@ -146,9 +145,9 @@ class NodeSelectorTest {
                 List.of());
 
         assertThat(refused(word, cluster, Optional.of("m2")))
-                .isEqualTo("'%1$s' stands for nodes of the cluster 'ovs', and one of them is called so: give it another"
+                .isEqualTo("'%1$s' is both a selector and the name of a node in the cluster 'ovs'. Rename the"
                                 .formatted(word)
-                        + " name in the inventory, or write '%1$s,%1$s' for this one alone.".formatted(word));
+                        + " node in the inventory, or write '%1$s,%1$s' to select only that node.".formatted(word));
         assertThat(selected(word + "," + word, cluster)).containsExactly(word);
         assertThat(selected("m2," + word, cluster)).containsExactly("m2", word);
     }

@@ -31,9 +31,10 @@ final class Greeting {
         String block = lab
                 ? """
 
-                  Quiesce is ready. This is a lab: its hosts are simulated, nothing real can be harmed.
-                    Now       %1$s/
+                  Quiesce is ready. This is a lab: its hosts are simulated, and no real host is contacted.
+                    Clusters  %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
+                    Manual    %1$s/manual/
                     Lab       %1$s/lab
                     Logins    operator, approver, auditor, editor, admin, powersupply; the password is lab
 
@@ -41,8 +42,9 @@ final class Greeting {
                 : """
 
                   Quiesce is ready.
-                    Now       %1$s/
+                    Clusters  %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
+                    Manual    %1$s/manual/
 
                   """;
         System.out.print(block.formatted(at));

@@ -22,7 +22,7 @@ final class NameLostExit {
 
     @EventListener
     void end(NameLost lost) {
-        log.error("{} It ends.", lost.sentence());
+        log.error("{} Exiting.", lost.sentence());
         // use a new, non-daemon thread: the calling thread is a daemon, and the shutdown stops it
         Thread exit = new Thread(() -> System.exit(SpringApplication.exit(application, () -> 1)), "exit");
         exit.setDaemon(false);

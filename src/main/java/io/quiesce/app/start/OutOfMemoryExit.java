@@ -29,7 +29,7 @@ final class OutOfMemoryExit extends TurboFilter
 
     /** Encoded in advance: there may be no memory left for it. */
     private static final byte[] LAST_WORDS =
-            "Quiesce has run out of memory and ends. Its runs go on after the next start.\n"
+            "Quiesce has run out of memory and is exiting. Runs resume after the next start.\n"
                     .getBytes(StandardCharsets.US_ASCII);
 
     @Override

@@ -21,17 +21,17 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
     private static final List<Advice> ADVICE = List.of(
             new Advice(
                     EngineNameTaken.class,
-                    "Give this engine a name of its own, --quiesce.work.engine=…, the same at each start. Nothing was started."),
+                    "Give this engine a unique name with --quiesce.work.engine=…, and keep it across restarts. Nothing was started."),
             new Advice(
                     FolderUnusable.class,
-                    "Make the folder, or correct --quiesce.runbooks or leave it out, and start again. Nothing was deployed."),
+                    "Create the folder, or correct or remove --quiesce.runbooks, and start again. Nothing was deployed."),
             new Advice(
                     InventoryFaults.class,
                     "Correct the file and start again; inventory/sample.yml is an example. Nothing was started."),
             new Advice(
                     NotALabDatabase.class,
                     "For real hosts, name the inventory: --quiesce.inventory=…. For the lab, name another database,"
-                            + " or declare this one a lab's: --quiesce.lab-database=true. Nothing in it was changed."),
+                            + " or mark this one as a lab database: --quiesce.lab-database=true. Nothing in it was changed."),
             new Advice(
                     LabFailure.class,
                     "Fix this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
@@ -43,8 +43,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                     "Correct the setting and start again; see docs/single-sign-on.md. Nothing was started."),
             new Advice(
                     SharedSessions.class,
-                    "Let the pooler hand out whole sessions (PgBouncer: pool_mode = session), or name the address of"
-                            + " PostgreSQL itself. Nothing was started."));
+                    "Use session pooling (PgBouncer: pool_mode = session), or connect directly to PostgreSQL. Nothing was started."));
 
     /** Returns null for any other failure, which Spring Boot then reports itself. */
     @Override
@@ -52,7 +51,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
         for (Advice advice : ADVICE) {
             Throwable cause = findCause(failure, advice.cause());
             if (cause != null) {
-                String opening = cause instanceof LabFailure ? "The lab does not start: " : "";
+                String opening = cause instanceof LabFailure ? "The lab cannot start: " : "";
                 return new FailureAnalysis(opening + cause.getMessage(), advice.action(), cause);
             }
         }

@@ -100,7 +100,7 @@ final class Delivery implements DisposableBean {
         } catch (RuntimeException e) {
             // work.Chores already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
-                log.warn("delivering notifications failed and is tried again: {}", e.toString());
+                log.warn("delivering notifications failed and will be retried: {}", e.toString());
             }
         }
     }

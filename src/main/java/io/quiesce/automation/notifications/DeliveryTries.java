@@ -83,7 +83,7 @@ final class DeliveryTries {
     private void recordReceipt(QueuedNotice queued, Receipt receipt) {
         boolean isComplete = receipt.deferred().isEmpty();
         if (isComplete ? rows.markSent(queued, engine) : rows.deferTo(queued, engine, receipt.deferred())) {
-            note(queued, "Told %s%s: %s".formatted(queued.route(), receipt.addresses(), sentence(queued)));
+            note(queued, "Notified %s%s: %s".formatted(queued.route(), receipt.addresses(), sentence(queued)));
         }
         if (!isComplete) {
             recordFailure(queued, receipt.deferral(), Duration.ZERO);
@@ -95,7 +95,7 @@ final class DeliveryTries {
         List<Duration> pauses = settings.backOff();
         // the last pause of the list repeats
         Duration pause = Collections.max(List.of(pauses.get(Math.min(tries, pauses.size()) - 1), retryAfter));
-        log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
+        log.warn("run {}: {} could not be notified: {}", queued.notice().run(), queued.route(), why);
         if (tries >= MAX_TRIES) {
             rows.giveUp(queued, engine);
         } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
@@ -103,7 +103,7 @@ final class DeliveryTries {
         }
         note(
                 queued,
-                "Could not tell %s: %s Try %d failed: %s.".formatted(queued.route(), sentence(queued), tries, why));
+                "Could not notify %s: %s Attempt %d failed: %s.".formatted(queued.route(), sentence(queued), tries, why));
     }
 
     private static String sentence(QueuedNotice queued) {

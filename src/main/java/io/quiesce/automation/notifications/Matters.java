@@ -97,7 +97,7 @@ final class Matters {
 
     private String ending(Matter matter) {
         return matter.kind() == NoticeKind.QUESTION
-                ? rows.answer(matter.subject()).orElse("The question has closed itself.")
-                : "It goes on, or the run is over.";
+                ? rows.answer(matter.subject()).orElse("The question was closed automatically.")
+                : "The run has resumed or ended.";
     }
 }

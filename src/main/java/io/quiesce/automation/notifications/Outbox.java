@@ -50,7 +50,7 @@ final class Outbox {
     void noteUntold(Matter matter, Collection<String> groups, Notice notice) {
         List<String> untold = receivers.groupsWithoutAddress(groups);
         if (!untold.isEmpty()) {
-            String note = "Nobody told %s: %s No mail address and no webhook is set for them."
+            String note = "Did not notify %s: %s No email address or webhook is configured."
                     .formatted(String.join(", ", untold), Wording.withFullStop(Wording.sentence(notice)));
             transcript.note(matter.run(), note);
         }

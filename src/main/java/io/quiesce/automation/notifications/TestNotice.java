@@ -64,7 +64,7 @@ public final class TestNotice {
     public List<Result> send(String person) {
         String key = UUID.randomUUID().toString();
         String what = "This is a test notification from Quiesce";
-        String detail = "%s asked for it. Nobody has to do anything.".formatted(person);
+        String detail = "Requested by %s. No action needed.".formatted(person);
         Notice notice = Notice.news(NoticeKind.TEST, "", key, "", what, detail, Instant.now(clock), home.ofFrontPage());
         List<NoticeRoute> routes = receivers.routes(settings.groups().keySet());
         List<CompletableFuture<Result>> results = routes.stream()

@@ -46,9 +46,9 @@ public record Approval(
 
     /** The state of an approval, with the label that people see. */
     public enum ApprovalState {
-        ASKED("waits for a second person"),
+        ASKED("awaiting approval"),
         APPROVED("approved"),
-        OVER("over"),
+        OVER("expired"),
         WITHDRAWN("withdrawn");
 
         private final String label;
@@ -97,17 +97,17 @@ public record Approval(
     public Optional<String> refusal(String person, Collection<String> groups, Instant now, SamePerson same) {
         ApprovalState state = state(now);
         if (state != ApprovalState.ASKED) {
-            return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.label()));
+            return Optional.of("This request can no longer be approved: it is %s.".formatted(state.label()));
         }
         if (ServiceAccounts.isOne(groups)) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (same.isSame(askedBy, person)) {
-            return Optional.of("This needs another person than %s, who asked for it.".formatted(askedBy));
+            return Optional.of("%s made this request, so a different person must approve it.".formatted(askedBy));
         }
         return groups.contains(APPROVER)
                 ? Optional.empty()
-                : Optional.of("This needs somebody of the group '%s'.".formatted(APPROVER));
+                : Optional.of("Only a member of the group '%s' can approve this.".formatted(APPROVER));
     }
 
     /**
@@ -119,7 +119,7 @@ public record Approval(
      */
     Optional<String> missing(boolean backendToo, List<Finding> findings) {
         if (backendToo && !backend) {
-            return Optional.of("The backend nodes shall go off too, which was not approved in advance.");
+            return Optional.of("The plan also powers off the backend nodes, which was not approved in advance.");
         }
         List<Finding> grave = findings.stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)

@@ -54,12 +54,12 @@ public final class ApprovalRequests {
                     subject(no),
                     Approval.APPROVER,
                     clusters,
-                    "Approve a shutdown for when the power fails?",
-                    "%s asks for it. It counts until the end of %s. The backend nodes %s. %s Reason: %s"
+                    "Approve an automatic shutdown on power failure?",
+                    "Requested by %s. Valid until the end of %s. The backend nodes %s. %s Reason: %s"
                             .formatted(
-                                    person, lastDay, backend ? "go off too" : "stay on", ifNotReady.sentence(), reason),
+                                    person, lastDay, backend ? "are powered off too" : "stay on", ifNotReady.sentence(), reason),
                     "in-advance");
-            record(no, person, "Asked for");
+            record(no, person, "Requested");
         });
     }
 
@@ -80,12 +80,12 @@ public final class ApprovalRequests {
     void lapse() {
         try {
             for (long no : approvals.lapsed()) {
-                transaction.executeWithoutResult(status -> appeal.close(subject(no), "Its last day is over."));
+                transaction.executeWithoutResult(status -> appeal.close(subject(no), "The request has expired."));
             }
         } catch (RuntimeException e) {
             // the package work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
-                log.warn("looking for requests that have run out failed and is tried again: {}", e.toString());
+                log.warn("closing expired requests failed and will be retried: {}", e.toString());
             }
         }
     }
@@ -102,7 +102,7 @@ public final class ApprovalRequests {
         Approval approval = approvals.find(no).orElseThrow();
         for (String cluster : approval.clusters()) {
             audit.record(
-                    AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " a shutdown for when the power fails")
+                    AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " an automatic shutdown on power failure")
                             .withCluster(cluster)
                             .withComment(approval.reason())
                             .with("approval", no)

@@ -121,7 +121,7 @@ final class BatteryMoves {
             }
             case LEAVE_OUT -> leftOut.goOnWithout(run, move.hosts());
             case RETRY ->
-                answer(move, failure, Decision.RETRY, "The power fails. The run goes on without a silent host.");
+                answer(move, failure, Decision.RETRY, "Power failure: the run continues without an unreachable host.");
             case REPEAT_TURN -> leftOut.repeatTurns(run, move.hosts());
             case TELL_PEOPLE -> {
                 runs.told(run, task(move));
@@ -154,7 +154,7 @@ final class BatteryMoves {
     }
 
     private static String whyOver(PowerFailure failure) {
-        String back = "The power is back, as %s reported.".formatted(failure.reportedBy());
+        String back = "Power restored, reported by %s.".formatted(failure.reportedBy());
         return failure.backAt() == null ? "No power failure has been reported for six hours." : back;
     }
 

@@ -47,15 +47,14 @@ final class BatteryPolicy {
     /** Limits the new runs that a BMC causes by answering only now and then. */
     private static final int MAX_REPLACED_FOR_BMC = 3;
 
-    static final String OVER = "The power was reported back. This report repeats an earlier one, and starts nothing.";
+    static final String OVER = "The power was reported back. This report repeats an earlier one, and is ignored.";
     static final String IN_DOUBT =
             "The power may be back: the hosts have booted since the last report, or Quiesce was restarted long after it.";
-    private static final String STOPPED = "The shutdown for this power failure was stopped. A repeated report starts no"
-            + " other. Start one by hand, or report first that the power is back.";
+    private static final String STOPPED = "The shutdown for this power failure was stopped. A repeated report does not start another. Start one manually, or first report that the power is back.";
     private static final String SWITCHED_ON =
             "The cluster was shut down or restarted since the last report. Only a new report starts a shutdown.";
     private static final String ENDING =
-            "The run %s is being ended, which takes about five minutes at most. Then the shutdown begins by itself.";
+            "The run %s is being ended, which takes about five minutes at most. The shutdown then starts automatically.";
 
     private final Situation facts;
     private final PowerFailure failure;
@@ -148,13 +147,13 @@ final class BatteryPolicy {
                         || !going.stream().allMatch(isOff)
                         || facts.holders().stream().anyMatch(Holder::yields)
                 ? Optional.empty()
-                : Optional.of(Kind.DONE.of(run).saying(facts, off, "The cluster is off already."));
+                : Optional.of(Kind.DONE.of(run).saying(facts, off, "The cluster is already off."));
     }
 
     private BatteryMove during(Shutdown shutdown) {
         String run = shutdown.run();
         if (shutdown.isOfSite()) {
-            return progress(Kind.DONE, shutdown, "The shutdown of its site is on its way.");
+            return progress(Kind.DONE, shutdown, "The shutdown of its site is in progress.");
         }
         boolean isDraft = shutdown.stage() == Stage.UNAPPROVED && !shutdown.isOwn();
         if (isDraft && isStopped) {
@@ -177,7 +176,7 @@ final class BatteryPolicy {
                         .map(question -> answer(shutdown, question).of(run, question))
                         .filter(move -> move.kind() != Kind.WAIT)
                         .findFirst())
-                .orElseGet(() -> progress(Kind.WAIT, shutdown, "A shutdown is on its way already."));
+                .orElseGet(() -> progress(Kind.WAIT, shutdown, "A shutdown is already in progress."));
     }
 
     /** The battery has run out under this shutdown, and none of the hosts that it works on has stayed up. */
@@ -246,7 +245,7 @@ final class BatteryPolicy {
                     facts,
                     refused,
                     facts.questions().stream()
-                            .map(question -> "The %s %s waits for a person. %s"
+                            .map(question -> "The %s %s is waiting for an answer. %s"
                                     .formatted(
                                             question.task().isPlan() ? "plan for" : "shutdown of",
                                             question.cluster(),

@@ -43,7 +43,7 @@ final class BatteryPoll implements DisposableBean {
     void scheduleShutdowns() {
         inBackground("looking for power failures", () -> loop.open()
                 .forEach(name ->
-                        inBackground("looking after the power failure of " + name, () -> loop.run(name, false))));
+                        inBackground("handling the power failure of " + name, () -> loop.run(name, false))));
     }
 
     @Scheduled(fixedDelay = 5000)
@@ -61,7 +61,7 @@ final class BatteryPoll implements DisposableBean {
                     work.run();
                 } catch (RuntimeException e) {
                     if (DatabaseTrouble.of(e).isEmpty()) {
-                        log.warn("{} failed and is tried again: {}", what, e.toString());
+                        log.warn("{} failed and will be retried: {}", what, e.toString());
                     }
                 } finally {
                     busy.remove(what);

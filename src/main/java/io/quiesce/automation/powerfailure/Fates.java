@@ -74,7 +74,7 @@ final class Fates {
             return new Fate(cluster, Course.off, "");
         }
         return code.equals(SiteCode.STAYS_ON.id())
-                ? new Fate(cluster, Course.untouched, "Its stack has no shutdown.")
+                ? new Fate(cluster, Course.untouched, "Its stack has no shutdown runbook.")
                 : new Fate(cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
     }
 
@@ -93,6 +93,6 @@ final class Fates {
         return new Fate(
                 cluster,
                 Course.unattended,
-                accepted.isEmpty() ? "" : "It accepts this: " + Finding.sentences(accepted, NAMED));
+                accepted.isEmpty() ? "" : "Accepted warnings: " + Finding.sentences(accepted, NAMED));
     }
 }

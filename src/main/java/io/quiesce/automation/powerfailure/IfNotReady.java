@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 /** What two people have decided for a plan that has more than notes. */
 public enum IfNotReady {
     /** A warning or a block waits for a person. */
-    ASK("ask", "If the plan is not clean, it waits for a person."),
+    ASK("ask", "If the plan has warnings or is blocked, the shutdown waits for an answer."),
     /** Silent nodes are left out, and warnings are accepted unless they are about clients, guests or unflushed data. */
-    GO_ON("go-on", "If the plan is not clean, it goes on where it can.");
+    GO_ON("go-on", "If the plan has warnings or is blocked, the shutdown continues where it can.");
 
     private final String word;
     private final String sentence;

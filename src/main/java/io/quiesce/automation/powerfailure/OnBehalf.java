@@ -62,6 +62,6 @@ final class OnBehalf {
         String person = String.valueOf(approval.approvedBy());
         return Respondent.named(person, identity).groups().contains(Approval.APPROVER)
                 ? Optional.empty()
-                : Optional.of("%s, who approved it in advance, is no approver any more.".formatted(person));
+                : Optional.of("%s, who approved it in advance, is no longer an approver.".formatted(person));
     }
 }

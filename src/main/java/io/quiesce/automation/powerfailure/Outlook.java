@@ -10,8 +10,8 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
 
     /** The names are part of the HTTP API. */
     public enum Course {
-        unattended("goes down unattended"),
-        waits("waits for a person"),
+        unattended("shuts down unattended"),
+        waits("waits for an answer"),
         off("is off"),
         untouched("stays on");
 

@@ -107,7 +107,7 @@ public final class Outlooks implements ReadOnlyRunOver {
     private void forget(String name) {
         transaction.executeWithoutResult(status -> {
             if (rows.remove(name)) {
-                inform(name, "It is not approved in advance any more.");
+                inform(name, "It is no longer approved in advance.");
             }
         });
     }
@@ -115,7 +115,7 @@ public final class Outlooks implements ReadOnlyRunOver {
     private void check(String name) {
         if (!shutdowns.clusters().contains(name)
                 || shutdowns.approval(name, clock.instant()).isEmpty()) {
-            keep(name, List.of(new Fate(name, Course.waits, "Its approval in advance does not count any more.")));
+            keep(name, List.of(new Fate(name, Course.waits, "Its approval in advance is no longer valid.")));
         } else if (watch.areProvedOff(shutdowns.clustersOf(name), shutdowns.includesBackend(name))) {
             keep(name, List.of(new Fate(name, Course.off, "")));
         } else {
@@ -169,7 +169,7 @@ public final class Outlooks implements ReadOnlyRunOver {
                 UUID.randomUUID().toString(),
                 "",
                 name,
-                "If the power failed now, the shutdown would wait for a person",
+                "If the power failed now, the shutdown would wait for an answer",
                 Finding.abridged(detail));
     }
 }

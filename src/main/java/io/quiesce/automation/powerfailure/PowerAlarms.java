@@ -27,9 +27,9 @@ final class PowerAlarms {
     private static final Logger log = LoggerFactory.getLogger(PowerAlarms.class);
 
     static final String GOES_ON =
-            "Quiesce approves nothing more. A cluster whose shutdown was approved goes on: abort that if nobody wants it.";
+            "Quiesce approves no further shutdown. One that is already approved continues: abort it if it is no longer needed.";
 
-    private static final String ON_ITS_WAY = "The power fails, and a shutdown is on its way";
+    private static final String ON_ITS_WAY = "Power failure: a shutdown is in progress";
 
     private final Alarm alarm;
     private final RefusedAttempts attempts;
@@ -54,7 +54,7 @@ final class PowerAlarms {
     }
 
     void shutdownBegins(String run, String cluster) {
-        alarm.raise(run, run, cluster, "The power fails. Quiesce makes a plan to shut the cluster down", "");
+        alarm.raise(run, run, cluster, "Power failure: planning the shutdown", "");
     }
 
     void shutdownIsOnItsWay(String run, PowerFailure failure) {
@@ -72,13 +72,13 @@ final class PowerAlarms {
             transcript.note(task.run(), "The plan is not approved in advance. " + question.cause());
         }
         String key = task.id() + "-" + failure.reportedAt().toEpochMilli();
-        String what = "The power fails, and the shutdown needs an answer: " + sentence;
+        String what = "Power failure: the shutdown needs an answer: " + sentence;
         alarm.raise(key, task.run(), failure.cluster(), what, task.isPlan() ? question.cause() : "");
     }
 
     /** Says nothing after the end of a shutdown, when hosts are expected to boot. */
     void failureIsInDoubt(String run, PowerFailure failure, boolean hasEnded) {
-        String why = BatteryPolicy.IN_DOUBT + " Nothing more is approved without a person or a new report.";
+        String why = BatteryPolicy.IN_DOUBT + " Automatic approval is suspended until the next report.";
         if (!run.isEmpty()) {
             transcript.note(run, why);
         }
@@ -100,9 +100,9 @@ final class PowerAlarms {
                     alarm.raise(key, outcome.run(), cluster, ON_ITS_WAY, "");
                 } else if (outcome.state() == ReportState.refused
                         && outcome.run().isEmpty()
-                        && alarm.raise(key, "", cluster, "The power fails, and the shutdown cannot begin", why)) {
+                        && alarm.raise(key, "", cluster, "Power failure: the shutdown cannot begin", why)) {
                     String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
-                    log.error("the power fails for {}", sentence);
+                    log.error("power failure on {}", sentence);
                     attempts.keep(Optional.empty(), cluster, failure.reportedBy(), sentence, sentence);
                 }
             });

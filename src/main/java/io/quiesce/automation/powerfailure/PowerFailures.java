@@ -54,7 +54,7 @@ public final class PowerFailures {
                 .or(() -> approval.clusters().stream()
                         .filter(cluster -> !known.contains(cluster))
                         .findFirst()
-                        .map("Quiesce cannot shut down %s by itself any more."::formatted))
+                        .map("Quiesce can no longer shut down %s automatically."::formatted))
                 .or(() -> approval.clusters().stream()
                         .flatMap(cluster -> onBehalf.lacksFor(cluster, approval).stream())
                         .findFirst());
@@ -98,7 +98,7 @@ public final class PowerFailures {
                 failure,
                 cluster.isEmpty()
                         ? "%s reported it, but named no cluster.".formatted(person)
-                        : "Quiesce does not know how to shut this cluster down.");
+                        : "This cluster has no shutdown runbook that Quiesce can start.");
     }
 
     private PowerReportOutcome refused(PowerFailure failure, String why) {

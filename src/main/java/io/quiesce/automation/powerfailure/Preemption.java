@@ -99,7 +99,7 @@ final class Preemption {
             }
         } catch (RuntimeException moved) {
             log.warn(
-                    "the run {} could not be ended for a power failure, which is tried again: {}",
+                    "the run {} could not be ended for a power failure; retrying: {}",
                     each.run(),
                     moved.toString());
         }
@@ -165,7 +165,7 @@ final class Preemption {
 
     /** No administrator may be there to look. The open changes still keep a node with a running command on. */
     private void release(String run, Yielding each) {
-        String why = "The power fails. The shutdown begins with the changes of this run still in effect.";
+        String why = "Power failure: the shutdown begins with the changes of this run still in effect.";
         transaction.executeWithoutResult(status -> {
             leases.release(run);
             transcript.note(run, each.reportedBy(), "The cluster lock was released. " + why);
@@ -176,6 +176,6 @@ final class Preemption {
     }
 
     private static String reason(String reported, String person) {
-        return "The power of %s fails, as %s reported. Its shutdown outranks this run.".formatted(reported, person);
+        return "Power failure on %s, reported by %s. Its shutdown takes priority over this run.".formatted(reported, person);
     }
 }

@@ -164,7 +164,7 @@ final class ShutdownRuns {
 
     /** Returns the id of the new run. */
     String start(String cluster, String person, Instant failure) {
-        Map<String, Object> variables = variables(cluster, "The power fails, as %s reported.".formatted(person));
+        Map<String, Object> variables = variables(cluster, "Power failure reported by %s.".formatted(person));
         boolean isApproved = approval(cluster, failure).isPresent();
         return onBehalf.ofOperator(person, isApproved, () -> versions.start(runbookOf(cluster), variables));
     }

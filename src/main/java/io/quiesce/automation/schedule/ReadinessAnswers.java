@@ -100,7 +100,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
         // a first answer is news only if it is bad
         if (answer != before.orElse(Answer.READY)) {
             String about = subject.node().isEmpty() ? subject.runbook() : subject.runbook() + " for " + subject.node();
-            String was = before.map(earlier -> "Before, it was: %s. ".formatted(earlier.label()))
+            String was = before.map(earlier -> "Previously: %s. ".formatted(earlier.label()))
                     .orElse("");
             alarm.inform(
                     UUID.randomUUID().toString(),

@@ -39,7 +39,7 @@ record Alertmanager(JsonServer server) {
         return Json.parse(answer)
                 .map(body -> body.path("silenceID").asText())
                 .filter(found -> found.matches("[\\w-]{1,255}"))
-                .orElseThrow(() -> new NotDelivered("the answer names no silence"));
+                .orElseThrow(() -> new NotDelivered("the response has no silence id"));
     }
 
     void expire(String id, Instant now) throws NotDelivered {

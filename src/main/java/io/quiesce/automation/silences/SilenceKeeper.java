@@ -81,7 +81,7 @@ final class SilenceKeeper implements AutoCloseable {
         Optional<JsonServer> server = JsonServer.at(settings.url());
         List<String> faults = new ArrayList<>();
         if (server.isEmpty() && !settings.url().isBlank()) {
-            faults.add("quiesce.silences.url is no address, expected one such as http://alertmanager.example.org:9093");
+            faults.add("quiesce.silences.url is not a URL, expected one such as http://alertmanager.example.org:9093");
         }
         Map.of("lasts", settings.lasts(), "after-shutdown", settings.afterShutdown())
                 .forEach((name, time) -> {
@@ -112,7 +112,7 @@ final class SilenceKeeper implements AutoCloseable {
                 alertmanager.ifPresent(this::pass);
             } catch (RuntimeException failed) {
                 if (DatabaseTrouble.of(failed).isEmpty()) {
-                    log.warn("the silences could not be kept", failed);
+                    log.warn("the silences could not be updated", failed);
                 }
             }
         });
@@ -141,7 +141,7 @@ final class SilenceKeeper implements AutoCloseable {
                 if (rows.noteFailure(silence.runId())) {
                     transcript.note(
                             silence.runId(),
-                            "The silences in Alertmanager could not be updated: %s. The run goes on, and Quiesce keeps trying."
+                            "The silences in Alertmanager could not be updated: %s. The run continues, and Quiesce keeps trying."
                                     .formatted(failed.reason()));
                 }
             }

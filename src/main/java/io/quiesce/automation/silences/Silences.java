@@ -91,7 +91,7 @@ public final class Silences {
         try {
             keeper.beginPass().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            context.note("Alertmanager has not confirmed the silences yet. The run goes on.");
+            context.note("Alertmanager has not confirmed the silences yet. The run continues.");
         } catch (InterruptedException aborted) {
             Thread.currentThread().interrupt();
         }

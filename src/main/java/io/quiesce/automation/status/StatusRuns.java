@@ -161,7 +161,7 @@ public final class StatusRuns {
             String why = RequestRefused.among(problem)
                     .map(RequestRefused::getMessage)
                     .orElse(String.valueOf(problem.getMessage()));
-            log.warn("the state of {} could not be taken: {}", due.cluster(), why);
+            log.warn("the state of {} could not be checked: {}", due.cluster(), why);
             giveUp(due, "The status run could not be started. " + why);
         }
     }

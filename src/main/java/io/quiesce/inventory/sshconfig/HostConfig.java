@@ -86,7 +86,7 @@ public final class HostConfig {
     }
 
     public Optional<String> hostKeyAlias() {
-        return read("hostkeyalias", "a name without blanks, commas and wildcards", line -> Optional.of(line.value())
+        return read("hostkeyalias", "a name without spaces, commas or wildcards", line -> Optional.of(line.value())
                 .filter(name -> name.matches("[\\w\\[][\\w.:@%\\[\\]/+-]*"))
                 .map(name -> name.toLowerCase(Locale.ROOT)));
     }

@@ -1,5 +1,6 @@
 package io.quiesce.inventory.yaml;
 
+import io.quiesce.core.basics.FurtherLines;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -42,11 +43,11 @@ public final class InventoryFaults extends RuntimeException {
     }
 
     private static String report(Path file, List<FaultInInventory> faults, int atMost) {
-        String count = faults.size() == 1 ? "one fault" : faults.size() + " faults";
+        String count = faults.size() == 1 ? "one error" : faults.size() + " errors";
         String rest = faults.size() > atMost ? "\n  and %d more".formatted(faults.size() - atMost) : "";
         return faults.stream()
                 .limit(atMost)
-                .map(fault -> "  " + fault)
+                .map(fault -> "  " + FurtherLines.marked(fault.toString()))
                 .collect(Collectors.joining("\n", "The inventory " + file + " has " + count + ":\n", rest));
     }
 }

@@ -85,7 +85,7 @@ public final class InventoryFile {
         } catch (MarkedYAMLException broken) {
             faults.add(tab(text, broken).or(() -> oddBlank(text)).orElseGet(() -> notYaml(broken)));
         } catch (YAMLException broken) {
-            faults.add(faultOfFile("no YAML: " + broken.getMessage(), "a YAML file"));
+            faults.add(faultOfFile("invalid YAML: " + broken.getMessage(), "a YAML file"));
         }
         return Optional.empty();
     }
@@ -116,9 +116,9 @@ public final class InventoryFile {
             Matcher blank = ODD_BLANK.matcher(lines.get(line));
             if (blank.find()) {
                 int character = blank.group().charAt(0);
-                String value = "the blank U+%04X at column %d".formatted(character, blank.start() + 1);
+                String value = "the whitespace character U+%04X at column %d".formatted(character, blank.start() + 1);
                 return Optional.of(
-                        new FaultInInventory(Branch.ROOT, OptionalInt.of(line + 1), value, "ordinary blanks"));
+                        new FaultInInventory(Branch.ROOT, OptionalInt.of(line + 1), value, "ordinary spaces"));
             }
         }
         return Optional.empty();
@@ -127,9 +127,9 @@ public final class InventoryFile {
     private static FaultInInventory notYaml(MarkedYAMLException broken) {
         Mark mark = broken.getProblemMark();
         if (mark == null) {
-            return faultOfFile("no YAML: " + broken.getProblem(), "a YAML file");
+            return faultOfFile("invalid YAML: " + broken.getProblem(), "a YAML file");
         }
-        String value = "no YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
+        String value = "invalid YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
         return new FaultInInventory(Branch.ROOT, OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
     }
 }

@@ -195,7 +195,7 @@ final class InventoryReader {
         Fields underSsh = fields.under("ssh", SshLevel.KEYS);
         for (String key : List.of("user", "port", "identity", "sudo")) {
             if (underSsh.get(key).isPresent()) {
-                fields.wrong(key, "written here and under ssh", "one of the two");
+                fields.wrong(key, "set both here and under ssh", "one of the two");
             }
         }
         return direct.over(SshLevel.read(underSsh, grammar));
@@ -296,7 +296,7 @@ final class InventoryReader {
         String endpoint = Address.canonical(route.host()).orElse(route.host()) + " port " + route.port() + behind;
         String other = pathsByAddress.putIfAbsent(endpoint, place);
         if (other != null) {
-            fields.wrong("address", endpoint, "an address and port of its own (also at " + other + ")");
+            fields.wrong("address", endpoint, "a unique address and port (also at " + other + ")");
         }
     }
 
@@ -305,7 +305,7 @@ final class InventoryReader {
         String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
         String other = pathsByController.putIfAbsent(key, fields.owner().path());
         if (other != null) {
-            fields.wrong("power", controller, "a BMC of its own (also at " + other + ")");
+            fields.wrong("power", controller, "a BMC that no other node has (also at " + other + ")");
         }
     }
 
@@ -332,7 +332,7 @@ final class InventoryReader {
         name.ifPresent(word -> {
             String other = taken.putIfAbsent(word, fields.owner().path());
             if (other != null) {
-                at.get().wrong("a name of its own for this " + what + " (also at " + other + ")");
+                at.get().wrong("a unique name for this " + what + " (also at " + other + ")");
             }
         });
         return name.orElse(UNREAD);

@@ -25,7 +25,7 @@ final class PowerReader {
     private static final String[] KINDS = {"redfish", "ipmi", "wake-on-lan", "by-hand"};
     private static final String ONE_KIND = "exactly one of " + String.join(", ", KINDS);
     private static final String URL =
-            "https://host or https://host:port without user and password (http only for the own machine)";
+            "https://host or https://host:port without user and password (http only for localhost)";
 
     /** Every current controller offers cipher suite 17; old ones use 3. */
     private static final int DEFAULT_CIPHER_SUITE = 17;

@@ -84,7 +84,7 @@ final class ScheduleReader {
             return fields.require("every", Timing.Every.EXPECTED + ", or the key cron")
                     .flatMap(at -> at.read(Timing.Every.EXPECTED, Timing.Every::parse));
         }
-        fields.wrong("every", "written beside cron", "one of the two");
+        fields.wrong("every", "set together with cron", "one of the two");
         return timing(fields, "cron", Timing.Cron.EXPECTED, Timing.Cron::parse);
     }
 

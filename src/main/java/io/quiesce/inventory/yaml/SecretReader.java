@@ -89,7 +89,7 @@ final class SecretReader {
                         at, at.scalar().filter(VARIABLE.asMatchPredicate()), "the name of an environment variable"))
                 .map(SecretVariable::new);
         Optional<SecretSource> command = fields.get(prefix + "command")
-                .flatMap(at -> checked(at, at.scalar(), "a command line, as one text"))
+                .flatMap(at -> checked(at, at.scalar(), "a command line, as one string"))
                 .map(line -> new SecretCommand(line, grammar.folder()));
         return file.or(() -> variable).or(() -> command);
     }

@@ -161,7 +161,7 @@ record SshLevel(
     /** A port in the address overrides the SSH settings. It is a fault if the key {@code port} stands beside it. */
     SshLevel withPortOf(HostAndPort place, Fields fields) {
         if (place.port().isPresent()) {
-            fields.wrong("port", "written here and behind the address", "one of the two");
+            fields.wrong("port", "set both here and in the address", "one of the two");
         }
         return login(Optional.empty(), place.port()).over(this);
     }

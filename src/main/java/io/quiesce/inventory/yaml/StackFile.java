@@ -40,7 +40,7 @@ public record StackFile(
     /** A title becomes a part of diagrams, so it has nothing that XML or the engine would interpret. */
     private static final Pattern TITLE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._+/()-]{0,39}");
 
-    private static final String EXPECTED_TITLE = "a name of up to 40 letters, digits, blanks and ._+/()-";
+    private static final String EXPECTED_TITLE = "a name of up to 40 letters, digits, spaces and ._+/()-";
     private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
     private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
 

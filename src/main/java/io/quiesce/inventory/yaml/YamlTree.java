@@ -145,7 +145,7 @@ final class YamlTree {
             throw exceeded(at, MAX_ALIASES, "aliases", "write shared SSH settings once for the cluster");
         }
         if (values > MAX_VALUES) {
-            throw exceeded(at, MAX_VALUES, "keys and values, counting what aliases stand for", InventoryFile.SPLIT);
+            throw exceeded(at, MAX_VALUES, "keys and values, with aliases expanded", InventoryFile.SPLIT);
         }
     }
 

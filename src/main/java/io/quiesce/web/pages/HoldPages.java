@@ -33,7 +33,7 @@ final class HoldPages {
     }
 
     @GetMapping("/holds")
-    String show(Model model, Visitor visitor) {
+    String show(@RequestParam(defaultValue = "") String cluster, Model model, Visitor visitor) {
         SortedMap<String, Hold> held = holds.all();
         model.addAttribute("holds", List.copyOf(held.values()));
         model.addAttribute(
@@ -42,6 +42,7 @@ final class HoldPages {
                         .map(Cluster::name)
                         .filter(name -> !held.containsKey(name) && privileges.mayHold(visitor, name))
                         .toList());
+        model.addAttribute("selected", cluster);
         model.addAttribute("privileges", privileges);
         model.addAttribute("today", requests.today());
         model.addAttribute("longestReason", RunAbort.MAX_REASON);

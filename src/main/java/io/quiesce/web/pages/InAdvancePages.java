@@ -122,7 +122,7 @@ final class InAdvancePages {
                     throw RequestRefused.notNow(why);
                 });
         if (!requests.approve(no, visitor.person())) {
-            throw RequestRefused.notNow("Somebody else was faster.");
+            throw RequestRefused.notNow("Somebody else has just approved or withdrawn this request.");
         }
         return "redirect:/in-advance";
     }
@@ -133,7 +133,7 @@ final class InAdvancePages {
         visitor.require(Privilege.WITHDRAW);
         find(no).clusters().forEach(cluster -> privileges.require(visitor, Privilege.WITHDRAW, cluster));
         if (!requests.withdraw(find(no).no(), visitor.person())) {
-            throw RequestRefused.notNow("This was withdrawn already.");
+            throw RequestRefused.notNow("This request is already withdrawn.");
         }
         return "redirect:/in-advance";
     }

@@ -25,7 +25,7 @@ class StartFailureAnalyzerTest {
                 new StartFailureAnalyzer().analyze(new IllegalStateException("bean", new RuntimeException(faults)));
 
         assertThat(analysis.getDescription())
-                .contains("inventory.yml has one fault:")
+                .contains("inventory.yml has one error:")
                 .contains("no such file");
         assertThat(analysis.getAction()).contains("inventory/sample.yml");
     }

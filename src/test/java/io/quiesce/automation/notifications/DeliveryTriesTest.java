@@ -172,9 +172,9 @@ class DeliveryTriesTest {
         assertThat(rows.due(NOW.plus(Duration.ofDays(1)))).isEmpty();
         assertThat(notes(jdbc, "r1"))
                 .containsExactly(
-                        "Told operator by mail (olga@example.org; the mail server refused gone@example.org): No power.",
-                        "Could not tell operator by mail: No power. Try 1 failed: the mail server deferred grey@example.org.",
-                        "Told operator by mail (grey@example.org): No power.");
+                        "Notified operator by mail (olga@example.org; the mail server refused gone@example.org): No power.",
+                        "Could not notify operator by mail: No power. Attempt 1 failed: the mail server deferred grey@example.org.",
+                        "Notified operator by mail (grey@example.org): No power.");
     }
 
     private void queueAndDeliver(NoticeChannel channel) {

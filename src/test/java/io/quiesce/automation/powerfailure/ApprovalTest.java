@@ -49,7 +49,7 @@ class ApprovalTest {
         assertThat(asked(false).refusal("alan", APPROVERS, NOW, String::equalsIgnoreCase))
                 .isEmpty();
         assertThat(asked(false).refusal("Olga", APPROVERS, NOW, String::equalsIgnoreCase))
-                .hasValueSatisfying(why -> assertThat(why).contains("another person than olga"));
+                .hasValueSatisfying(why -> assertThat(why).contains("olga made this request"));
         assertThat(asked(false).refusal("omar", List.of("operator"), NOW, String::equalsIgnoreCase))
                 .hasValueSatisfying(why -> assertThat(why).contains("the group 'approver'"));
     }

@@ -48,7 +48,7 @@ class InventoryFaultsTest extends InventoryFolder {
                         "11 quiesce.clusters[1].name",
                         "13 quiesce.clusters[1].nodes");
         assertThat(faults)
-                .hasMessageStartingWith("The inventory " + folder.resolve("inventory.yml") + " has 9 faults:\n")
+                .hasMessageStartingWith("The inventory " + folder.resolve("inventory.yml") + " has 9 errors:\n")
                 .hasMessageContaining("  line 2, column 10, quiesce.ssh.usr: unknown key 'usr'; expected user")
                 .hasMessageContaining(
                         "  line 7, column 47, quiesce.clusters[0].nodes[0].port: '70000'; expected a whole number"
@@ -346,7 +346,7 @@ class InventoryFaultsTest extends InventoryFolder {
                         "[1].start: 'two?lines'");
         assertThat(faults.faults())
                 .extracting(FaultInInventory::expected)
-                .containsOnly("a command line for a shell of the node, on one line");
+                .containsOnly("a single-line shell command");
     }
 
     @Test
@@ -359,7 +359,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
         assertThat(faults)
                 .hasMessageContaining(
-                        "a name of its own for this application (also at" + " quiesce.clusters[0].applications[0])")
+                        "a unique name for this application (also at" + " quiesce.clusters[0].applications[0])")
                 .hasMessageContaining("unknown key 'stat'; expected start (did you mean that?)");
     }
 
@@ -457,7 +457,7 @@ class InventoryFaultsTest extends InventoryFolder {
         FaultInInventory fault = onlyFault("quiesce:\n  clusters:\n    - name: [a\n");
 
         assertThat(fault.line()).isEqualTo(OptionalInt.of(4));
-        assertThat(fault.value()).startsWith("no YAML at column 1: ");
+        assertThat(fault.value()).startsWith("invalid YAML at column 1: ");
     }
 
     @Test
@@ -465,7 +465,7 @@ class InventoryFaultsTest extends InventoryFolder {
         FaultInInventory fault = onlyFault("quiesce:\n  clusters:\u00A0\n    - name: a\n");
 
         assertThat(fault.line()).isEqualTo(OptionalInt.of(2));
-        assertThat(fault.value()).isEqualTo("the blank U+00A0 at column 12");
+        assertThat(fault.value()).isEqualTo("the whitespace character U+00A0 at column 12");
     }
 
     @ParameterizedTest

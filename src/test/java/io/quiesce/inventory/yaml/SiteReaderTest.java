@@ -28,7 +28,7 @@ class SiteReaderTest extends InventoryFolder {
     @CsvSource(
             delimiter = '|',
             value = {
-                "name: apps, tiers: [[apps]] | name | a name of its own",
+                "name: apps, tiers: [[apps]] | name | a unique name",
                 "name: east | tiers | a list of tiers",
                 "name: east, tiers: [apps] | tiers[0] | a list of clusters",
                 "name: east, tiers: [[apps], []] | tiers[1] | a list of clusters",

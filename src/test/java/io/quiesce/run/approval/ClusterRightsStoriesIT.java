@@ -122,7 +122,7 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
         time.pass(Duration.ofSeconds(1));
         poll.run();
 
-        assertThat(run.notes()).anyMatch(note -> note.startsWith("Nobody told answer, approver, operator:"));
+        assertThat(run.notes()).anyMatch(note -> note.startsWith("Did not notify answer, approver, operator:"));
     }
 
     @Test
@@ -306,9 +306,15 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
 
         setRules("{ answer: [senior] }");
 
-        assertThat(page("operator", "/in-advance")).contains("It does not count: Only members of senior");
+        assertThat(page("operator", "/in-advance")).contains("Not valid: Only members of senior");
         reportPowerFailure().asks(PLAN);
         assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aLinkPreselectsTheClusterToPutOnHold() {
+        assertThat(page("admin", "/holds?cluster=hosts")).contains("value=\"hosts\" selected");
+        assertThat(page("admin", "/holds")).doesNotContain(" selected");
     }
 
     @Test

@@ -121,7 +121,7 @@ class FrontPageIT {
         pages.press(Keys.SPACE);
         pages.focus(By.name("reason"));
         browser.driver().switchTo().activeElement().sendKeys("batteries", Keys.ENTER);
-        pages.sees(approvals, "ovs-lab: waits for a second person");
+        pages.sees(approvals, "ovs-lab: awaiting approval");
         Axe.findsNothingSerious(browser.driver());
 
         pages.focus(By.cssSelector("#approvals-title ~ ul summary"));

@@ -43,7 +43,7 @@ class RefusedStartIT {
                     .contains(
                             "quiesce.runbooks is '" + missing + "', expected a folder that can be read, with diagrams"
                                     + " (*.bpmn) and forms (*.form): there is none.",
-                            "Make the folder, or correct --quiesce.runbooks or leave it out, and start again.")
+                            "Create the folder, or correct or remove --quiesce.runbooks, and start again.")
                     .doesNotContain("\tat ", "Caused by");
         }
     }

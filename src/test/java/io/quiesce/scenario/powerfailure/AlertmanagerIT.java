@@ -65,7 +65,7 @@ class AlertmanagerIT extends PowerScenarioIT {
         endWithoutPeople(run);
         awaitResolved("QuiesceAlarm");
         awaitResolved("QuiesceQuestion");
-        assertThat(notes(run)).noneMatch(note -> note.contains("quiesce:lab") || note.contains("Could not tell"));
+        assertThat(notes(run)).noneMatch(note -> note.contains("quiesce:lab") || note.contains("Could not notify"));
     }
 
     @Test
@@ -73,7 +73,7 @@ class AlertmanagerIT extends PowerScenarioIT {
         approveInAdvance();
         Run run = reportPowerFailure(() -> {});
         await().atMost(PATIENCE).until(() -> !decisions(run).isEmpty());
-        awaitAlarm("Quiesce makes a plan");
+        awaitAlarm("planning the shutdown");
 
         run.abort("operator", "the generator runs");
 

@@ -67,7 +67,7 @@ class NutIT extends PowerScenarioIT {
 
             assertThat(endWithoutPeople(run)).isEqualTo("End_PlanWasRejected");
             assertThat(decisions(run).at("/0/comment").asText())
-                    .isEqualTo("The power is back, as powersupply reported.");
+                    .isEqualTo("Power restored, reported by powersupply.");
             assertThat(hosts.off()).isEmpty();
         }
     }

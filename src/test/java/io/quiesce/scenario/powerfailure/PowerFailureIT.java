@@ -53,7 +53,7 @@ class PowerFailureIT extends PowerScenarioIT {
                 .endsWith(": batteries");
         assertThat(alarms(run.id())).as("that it has begun").hasSize(1);
         assertThat(ups().post(REPORT, null).body().at("/0/text").asText())
-                .isEqualTo("A shutdown is on its way already.");
+                .isEqualTo("A shutdown is already in progress.");
         run.abort("operator", "the power is back");
     }
 

@@ -164,7 +164,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
 
         letQuiesceAnswer(run);
         run.endsAt(REJECTED);
-        assertThat(comments(run)).containsExactly("The power is back, as powersupply reported.");
+        assertThat(comments(run)).containsExactly("Power restored, reported by powersupply.");
         assertThat(ups().delete(REPORT).body()).as("nothing is on").isEmpty();
     }
 
@@ -176,7 +176,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         beans.getBean(MovableClock.class).putForward(Duration.ofHours(1));
 
         assertWaitsWithAnAlarm(run);
-        assertThat(run.notes()).anyMatch(note -> note.contains("Nobody has reported since "));
+        assertThat(run.notes()).anyMatch(note -> note.contains("No power failure has been reported since "));
     }
 
     @Test
@@ -189,7 +189,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
 
         assertWaitsWithAnAlarm(run);
         assertThat(run.notes())
-                .anyMatch(note -> note.contains("auditor, who approved it in advance, is no approver any more."));
+                .anyMatch(note -> note.contains("auditor, who approved it in advance, is no longer an approver."));
     }
 
     @Test

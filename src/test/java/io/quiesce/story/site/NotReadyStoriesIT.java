@@ -42,7 +42,7 @@ class NotReadyStoriesIT extends BatteryStory {
         assertThat(site.column(
                                 "select comment_text from audit_event join child_run on child_id = run_id where parent_id = ?")
                         .toString())
-                .contains("Accepted in both names: db-2: This node is left out", "clock skew");
+                .contains("Accepted on behalf of both: db-2: This node is left out", "clock skew");
         ups.reportBack("campus");
         StoryRun restart = start("site-restart");
         restart.findings()
@@ -260,7 +260,7 @@ class NotReadyStoriesIT extends BatteryStory {
         new Desk(port, "operator").post("/engine-rest/task/%s/claim".formatted(task), Map.of("userId", "operator"));
         time.pass(Duration.ofMinutes(2));
 
-        assertThat(ups.report("hosts").path("text").asText()).contains("waits for a person");
+        assertThat(ups.report("hosts").path("text").asText()).contains("is waiting for an answer");
         assertThat(run.questions()).containsExactly(PLAN);
     }
 
@@ -370,7 +370,7 @@ class NotReadyStoriesIT extends BatteryStory {
         time.pass(Duration.ofHours(1));
 
         assertThat(outlook()).containsExactly("hosts unattended", "ceph waits", "ovs unattended", "vx untouched");
-        assertThat(page("/")).contains("ceph waits for a person.", "vms/ledger", "It accepts this: db-2");
+        assertThat(page("/")).contains("ceph waits for an answer.", "vms/ledger", "Accepted warnings: db-2");
         time.pass(Duration.ofHours(1));
         outlook();
         assertThat(messages()).isOne();

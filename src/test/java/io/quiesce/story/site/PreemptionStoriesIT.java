@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PreemptionStoriesIT extends BatteryStory {
 
     private static final String SERIES = "hosts-rolling-reboot";
-    private static final String OUTRANKS = "Its shutdown outranks this run.";
+    private static final String OUTRANKS = "Its shutdown takes priority over this run.";
 
     private final AtomicBoolean patchHangs = new AtomicBoolean(true);
 
@@ -68,7 +68,7 @@ class PreemptionStoriesIT extends BatteryStory {
         untilUnlocked(series);
 
         assertThat(outcome.path("state").asText()).isEqualTo("refused");
-        assertThat(outcome.path("text").asText()).contains(series.id(), "begins by itself");
+        assertThat(outcome.path("text").asText()).contains(series.id(), "starts automatically");
         series.endsAt("End_RebootAborted");
         assertThat(series.notes()).anyMatch(note -> note.contains(OUTRANKS));
         assertThat(hosts.apps.changes()).startsWith("halt ledger", "patch db-1", "start ledger", "halt ledger");

@@ -79,7 +79,7 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
             throw new NotDelivered(reasonOf(e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NotDelivered("this engine ended before the answer");
+            throw new NotDelivered("Quiesce stopped before the response arrived");
         } finally {
             answer.cancel(true);
         }
@@ -101,16 +101,16 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
     /** Describes the failure with a fixed text. The HTTP client's message may contain the secret address. */
     private static String reasonOf(@Nullable Throwable problem) {
         if (problem instanceof HttpTimeoutException) {
-            return "no answer in time";
+            return "the request timed out";
         }
         if (problem instanceof ConnectException) {
             return problem.getCause() instanceof UnresolvedAddressException
-                    ? "the name of the server is unknown"
-                    : "the server takes no connection";
+                    ? "the host name could not be resolved"
+                    : "the connection could not be opened";
         }
         if (problem instanceof SSLException) {
             return "the server's certificate is not trusted, or TLS fails";
         }
-        return "the connection broke";
+        return "the connection was lost";
     }
 }

@@ -52,12 +52,12 @@ public final class MissingAddresses {
     /** Returns one sentence for each gap; empty if every group has an address and notices have links. */
     public List<String> sentences() {
         if (!settings.isOn()) {
-            return List.of("Nobody is told by mail or webhook when a run needs a person.");
+            return List.of("No notifications are configured, so nobody is alerted when a run needs attention.");
         }
         List<String> sentences = new ArrayList<>();
         List<String> untold = receivers.groupsWithoutAddress(askedGroups());
         if (!untold.isEmpty()) {
-            sentences.add("These groups have no mail address and no webhook, and are told nothing: %s."
+            sentences.add("These groups have no email address or webhook, and get no notifications: %s."
                     .formatted(String.join(", ", untold)));
         }
         if (!home.isSet()) {

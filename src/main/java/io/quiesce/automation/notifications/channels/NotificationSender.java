@@ -35,7 +35,7 @@ public final class NotificationSender {
         }
         receivers
                 .webhook(route)
-                .orElseThrow(() -> new NotDelivered("no webhook is set for them any more"))
+                .orElseThrow(() -> new NotDelivered("the webhook is no longer configured"))
                 .post(notice, Instant.now(clock), settings.answerWithin());
         return Receipt.OF_WEBHOOK;
     }

@@ -53,7 +53,7 @@ public final class Receivers {
         }
         if (mails && !isMailAddress(settings.from())) {
             faults.add(PREFIX
-                    + "from is '%s', expected the sender of mails, such as quiesce@example.org"
+                    + "from is '%s', expected the sender's address, such as quiesce@example.org"
                             .formatted(settings.from()));
         }
         new TreeMap<>(groups).forEach((name, group) -> checkGroup(faults, name, group));
@@ -76,7 +76,7 @@ public final class Receivers {
                         prefix + ".mail has '%s', expected addresses such as storage@example.org".formatted(address)));
         String webhook = String.valueOf(group.webhook()).strip();
         if (group.hasWebhook() && HomeAddress.webAddress(webhook).isEmpty()) {
-            faults.add(prefix + ".webhook is no web address, expected one that begins with https:// or http://,"
+            faults.add(prefix + ".webhook is not a URL, expected one that begins with https:// or http://,"
                     + " with special characters of a password percent-encoded;"
                     + " it may be a secret, so it is not shown");
         }

@@ -34,7 +34,7 @@ public final class Wording {
         return switch (stage) {
             case FIRST -> asked;
             case AGAIN -> withFullStop(asked) + " Nobody has answered yet";
-            case OVER -> withFullStop(asked) + " This needs no answer any more";
+            case OVER -> withFullStop(asked) + " No answer is needed any more";
         };
     }
 
@@ -45,9 +45,9 @@ public final class Wording {
 
     private static String stuck(NoticeStage stage) {
         return switch (stage) {
-            case FIRST -> "is stuck and needs a person";
-            case AGAIN -> "is still stuck and needs a person";
-            case OVER -> "is not stuck any more";
+            case FIRST -> "is stuck and needs attention";
+            case AGAIN -> "is still stuck and needs attention";
+            case OVER -> "is no longer stuck";
         };
     }
 
@@ -82,7 +82,7 @@ public final class Wording {
     public static String invitation(Notice notice) {
         return notice.kind() == NoticeKind.QUESTION && notice.stage() != NoticeStage.OVER
                 ? "Answer here"
-                : "Look at it here";
+                : "Open in Quiesce";
     }
 
     /** Replaces line breaks and other control characters with spaces. They would end a mail header. */

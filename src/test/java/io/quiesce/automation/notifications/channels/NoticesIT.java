@@ -172,28 +172,28 @@ class NoticesIT {
         assertThat(notes(jdbc, run))
                 .filteredOn(note -> note.contains("by mail"))
                 .containsSequence(
-                        "Told operator by mail (olga@example.org, omar@example.org): Approve plan: approve or reject?",
-                        "Told operator by mail (olga@example.org, omar@example.org): Approve plan: approve or reject?"
+                        "Notified operator by mail (olga@example.org, omar@example.org): Approve plan: approve or reject?",
+                        "Notified operator by mail (olga@example.org, omar@example.org): Approve plan: approve or reject?"
                                 + " Nobody has answered yet.",
-                        "Told managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
+                        "Notified managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
                                 + " Approve plan: approve or reject? Nobody has answered yet.")
-                .endsWith("Told managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
+                .endsWith("Notified managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
                         + " \"nobodyAnswers\" has ended: All is done.");
         await().atMost(PATIENCE).until(() -> notes(jdbc, run)
-                .contains("Told operator by webhook: Approve plan: approve or reject? This needs no answer any more."));
+                .contains("Notified operator by webhook: Approve plan: approve or reject? No answer is needed any more."));
     }
 
     @Test
     void tellsOfAQuestionWhenTheMailServerIsBack() {
         MAIL.goAway();
         String run = start(asking("mailServerAway", "Decide without mail", "operator"));
-        awaitNote(run, "Try 2 failed");
+        awaitNote(run, "Attempt 2 failed");
 
         MAIL.comeBack();
 
         awaitMail("olga@example.org", task(run));
         assertThat(notes(jdbc, run)).anySatisfy(note -> assertThat(note)
-                .startsWith("Could not tell operator by mail: Decide without mail: approve or reject? Try 1 failed: "));
+                .startsWith("Could not notify operator by mail: Decide without mail: approve or reject? Attempt 1 failed: "));
     }
 
     @Test
@@ -226,15 +226,15 @@ class NoticesIT {
 
         runs.awaitOver(run);
         assertThat(notes(jdbc, run))
-                .contains("Nobody told caretakers: The backup of T-7 begins."
-                        + " No mail address and no webhook is set for them.");
-        awaitNote(run, "The backup of T-7 begins. Try 2 failed");
+                .contains("Did not notify caretakers: The backup of T-7 begins."
+                        + " No email address or webhook is configured.");
+        awaitNote(run, "The backup of T-7 begins. Attempt 2 failed");
         MAIL.comeBack();
         String title = "test-ovs: The backup of T-7 begins";
         awaitMail("olga@example.org", title);
         assertThat(mails("olga@example.org", title)).singleElement().satisfies(mail -> assertThat(mail.text())
                 .contains("Started by: anna", "Reason: new batteries", "Details: It takes {{hours}}.")
-                .contains("Look at it here", "https://quiesce.example.org/runs/" + run));
+                .contains("Open in Quiesce", "https://quiesce.example.org/runs/" + run));
         assertThat(HOOKS.at("/api/v2/alerts"))
                 .filteredOn(alerts -> alerts.at("/0/labels/alertname").asText().equals("QuiesceMessage"))
                 .isNotEmpty()
@@ -252,7 +252,7 @@ class NoticesIT {
         assertThat(HOOKS.at("/silent/" + SECRET)).isNotEmpty();
         assertThat(notes(jdbc, run)).noneMatch(note -> note.contains(SECRET));
         assertThat(output.getAll())
-                .contains("approver by webhook could not be told")
+                .contains("approver by webhook could not be notified")
                 .doesNotContain(SECRET);
     }
 
@@ -268,7 +268,7 @@ class NoticesIT {
         String run = runs.start(Diagrams.oneStep(), "is stuck", Map.of("cluster", "test-ovs"));
         String incident = runs.awaitIncident(run).getId();
 
-        await().atMost(PATIENCE).until(() -> mails("olga@example.org", "stuck and needs a person").stream()
+        await().atMost(PATIENCE).until(() -> mails("olga@example.org", "stuck and needs attention").stream()
                 .anyMatch(mail -> mail.text().contains("nobody thought of <this>")
                         && mail.text().contains("https://quiesce.example.org/runs/" + run)));
         mended.set(true);
@@ -319,11 +319,11 @@ class NoticesIT {
         HttpResponse<String> answer = post("ups", "powersupply", "/power-failure?cluster=unknown-cluster");
 
         assertThat(answer.statusCode()).isEqualTo(409);
-        String title = "unknown-cluster: The power fails, and the shutdown cannot begin";
+        String title = "unknown-cluster: Power failure: the shutdown cannot begin";
         for (String address : List.of("olga@example.org", "omar@example.org", "mary@example.org")) {
             awaitMail(address, title);
             assertThat(mails(address, title)).singleElement().satisfies(mail -> assertThat(mail.text())
-                    .contains("Details: Quiesce does not know how to shut this cluster down."));
+                    .contains("Details: This cluster has no shutdown runbook that Quiesce can start."));
         }
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(HOOKS.at("/api/v2/alerts"))
                 .filteredOn(
@@ -388,13 +388,13 @@ class NoticesIT {
         await().atMost(PATIENCE.multipliedBy(3))
                 .until(() -> !advanceNotices("first").isEmpty());
         JsonNode asked = advanceNotices("first").get(0);
-        assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve a shutdown for when the power fails?");
+        assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve an automatic shutdown on power failure?");
         assertThat(asked.get("detail").asText())
                 .startsWith("oskar asks for it.")
                 .endsWith(
-                        "The backend nodes stay on. If the plan is not clean, it waits for a person. Reason: batteries");
+                        "The backend nodes stay on. If the plan has warnings or is blocked, the shutdown waits for an answer. Reason: batteries");
         assertThat(asked.get("link").asText()).isEqualTo("https://quiesce.example.org/in-advance");
-        assertThat(mails("olga@example.org", "when the power fails")).isEmpty();
+        assertThat(mails("olga@example.org", "on power failure")).isEmpty();
 
         String no = asked.get("subject").asText().replace("in-advance-", "");
         assertThat(post("arno", "approver", "/in-advance/" + no + "/approve").statusCode())
@@ -441,7 +441,7 @@ class NoticesIT {
                 .containsExactly("approver", "night-shift");
         assertThat(missing.sentences())
                 .containsExactly(
-                        "These groups have no mail address and no webhook, and are told nothing: night-shift.");
+                        "These groups have no email address or webhook, and get no notifications: night-shift.");
     }
 
     private HttpResponse<String> post(String person, String group, String path)

@@ -104,7 +104,7 @@ public class ReceiversTest {
                 .hasMessageContaining("spring.mail.host is not set")
                 .hasMessageContaining("quiesce.notices.from is ''")
                 .hasMessageContaining("quiesce.notices.groups.operator.mail has 'olga'")
-                .hasMessageContaining("quiesce.notices.groups.operator.webhook is no web address")
+                .hasMessageContaining("quiesce.notices.groups.operator.webhook is not a URL")
                 .hasMessageContaining("quiesce.notices.groups.operator.deputy is 'nobody'")
                 .hasMessageNotContaining("T0PS3CRET");
         assertThat(wrong.toString()).doesNotContain("T0PS3CRET");
