@@ -29,7 +29,7 @@ public final class Cli {
         "  --inventory=FILE   The clusters. Default: inventory.yml, or else the lab.",
         "  --NAME=VALUE       A setting, such as --server.port=8080.",
         "",
-        "Exit codes: 0 good, 1 a fault found or a run not done, 2 wrong usage."
+        "Exit codes: 0 success, 1 a problem was found or a run failed, 2 usage error."
     };
 
     private final Console console;
@@ -39,7 +39,7 @@ public final class Cli {
         this.console = console;
         CommandSpec spec = CommandSpec.create().name("quiesce");
         spec.usageMessage()
-                .description("Runbooks that take clusters down and bring them back.")
+                .description("Runbooks that safely shut down, restart and reboot clusters.")
                 .footer(SERVER_HELP);
         spec.addOption(OptionSpec.builder("-V", "--version")
                 .versionHelp(true)
@@ -97,7 +97,7 @@ public final class Cli {
         for (CommandLine command : parsed.asCommandLineList()) {
             if (command.isUsageHelpRequested()) {
                 console.useJson(false);
-                console.line(command.getUsageMessage(Ansi.OFF).stripTrailing());
+                console.lines(command.getUsageMessage(Ansi.OFF).stripTrailing());
                 return Exit.OK;
             }
         }

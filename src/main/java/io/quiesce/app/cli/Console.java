@@ -92,6 +92,11 @@ public final class Console {
         }
     }
 
+    /** Prints text whose line breaks are Quiesce's own, such as the help. Any other text goes through {@link #line}. */
+    public synchronized void lines(String text) {
+        text.lines().forEach(this::line);
+    }
+
     public synchronized void table(Table table) {
         table.lines().forEach(cells -> line(cells.toArray()));
     }

@@ -33,7 +33,7 @@ final class LabCommand implements Callable<Integer> {
     @Option(names = "--directory", paramLabel = "FOLDER", description = "Where the lab keeps its state. Default: lab.")
     private Path directory = Path.of("lab");
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Of its page, on loopback. Default: 8081.")
+    @Option(names = "--port", paramLabel = "PORT", description = "The port of the lab's page, on loopback. Default: 8081.")
     private int port = 8081;
 
     @Option(names = "--pace", paramLabel = "FACTOR", description = "Multiplies the hosts' delays. Default: 1.0.")
@@ -52,7 +52,9 @@ final class LabCommand implements Callable<Integer> {
         String page = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/lab";
         console.line("This is a lab: its clusters are simulated. Its page: ", page);
         for (Path file : List.of(lab.inventory(), lab.knownHosts())) {
-            console.line("\n# ", file, "\n", Files.readString(file).stripTrailing());
+            console.line();
+            console.line("# ", file);
+            console.lines(Files.readString(file).stripTrailing());
         }
         console.document(
                 new Started(page, lab.inventory().toString(), lab.knownHosts().toString()));

@@ -7,6 +7,8 @@ import io.quiesce.app.start.Commands;
 import io.quiesce.core.basics.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.Collections;
@@ -37,6 +39,21 @@ public record Session(int exitCode, String out, String err) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exitCode = command.applyAsInt(new Console(typed(input), out, err, environment, terminal));
         return new Session(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    /** Puts both streams and the echo of the input into {@link #out}. Without input, there is no terminal. */
+    public static Session onOneScreen(Map<String, String> environment, String input, String... args) {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        InputStream echoing = new FilterInputStream(typed(input)) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                screen.write(buffer, offset, Math.max(count, 0));
+                return count;
+            }
+        };
+        int exitCode = Commands.run(new Console(echoing, screen, screen, environment, !input.isEmpty()), args);
+        return new Session(exitCode, screen.toString(UTF_8), "");
     }
 
     /** Like a person, it gives each line only when the command waits for one. */

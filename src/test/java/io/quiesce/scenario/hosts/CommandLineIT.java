@@ -57,7 +57,7 @@ class CommandLineIT extends ScenarioIT {
 
             Files.writeString(Path.of("target/terminal.svg"), screen.svg());
             assertThat(terminal.exitCode()).as(screen.text()).isZero();
-            assertThat(screen.text()).containsSubsequence("Plan hash", "approve", "db-1 done", "db-2 done", "done: ");
+            assertThat(screen.text()).containsSubsequence("Plan hash", "approve", "db-1 done", "db-2 done", "Done: ");
             assertThat(terminal.output()).as("the progress line").contains("1 of 2");
         }
         assertThat(powerEvents()).containsExactly("db-1: node off", "db-1: node on", "db-2: node off", "db-2: node on");
@@ -78,11 +78,11 @@ class CommandLineIT extends ScenarioIT {
         String run = first.at("/detail/run/id").asText();
         assertThat(call(login, "plan --run " + run, Exit.OK).out())
                 .contains(first.at("/questions/0/planHash").asText("no hash"));
-        assertThat(call(login, "runs --state running", Exit.OK).out()).contains(run, "waiting");
+        assertThat(call(login, "runs --state running", Exit.OK).out()).contains(run, "Waiting for an answer");
         call(login, "run hosts-shutdown hosts-lab --reason twice --no-wait", Exit.FAULT);
         call(login, "answer " + run + " approve --plan " + "0".repeat(64), Exit.FAULT);
         call(login, "answer " + run + " reject --comment later", Exit.OK);
-        assertThat(call(login, "follow " + run, Exit.FAULT).out()).contains("not done");
+        assertThat(call(login, "follow " + run, Exit.FAULT).out()).contains("Rejected: ");
 
         String second = call(login, "run hosts-shutdown hosts-lab --reason drill --no-wait --json", Exit.FAULT)
                 .json()

@@ -56,7 +56,7 @@ class EtcdTutorialIT extends SeriesStory<EtcdCluster> {
         Session lint = Session.of("lint", work.resolve("runbooks").toString());
 
         assertThat(String.join("", TUTORIAL.files().values()).lines()).hasSizeLessThan(80);
-        assertThat(lint.out()).contains("Runbooks checked: 5. No faults.");
+        assertThat(lint.out()).contains("Runbooks checked: 5. No errors.");
     }
 
     @Test

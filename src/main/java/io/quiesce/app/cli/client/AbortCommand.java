@@ -17,7 +17,7 @@ public final class AbortCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RUN", description = "The id of the run.")
     private String runId = "";
 
-    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why, for the record.")
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "The reason, for the audit log.")
     private String reason = "";
 
     @Mixin
@@ -32,7 +32,7 @@ public final class AbortCommand implements Callable<Integer> {
         Server server = options.open(console);
         Receipt receipt = server.abort(server.fullId(runId), reason);
         console.line(receipt.text());
-        console.line("See what it leaves behind: ", server.command("follow " + receipt.run()));
+        console.line("To see what is still in effect: ", server.command("follow " + receipt.run()));
         console.document(receipt);
         return Exit.OK;
     }

@@ -39,10 +39,10 @@ public final class AnswerCommand implements Callable<Integer> {
     @Option(names = "--plan", paramLabel = "HASH", description = "The hash of the plan that you have read.")
     private @Nullable String planHash;
 
-    @Option(names = "--comment", paramLabel = "TEXT", description = "For the record. Some decisions need one.")
+    @Option(names = "--comment", paramLabel = "TEXT", description = "A comment for the audit log. Some decisions require one.")
     private @Nullable String comment;
 
-    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A further field of the question.")
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set another field of the question.")
     private Map<String, String> fields = new LinkedHashMap<>();
 
     @Mixin

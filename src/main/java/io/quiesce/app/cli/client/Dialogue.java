@@ -39,13 +39,16 @@ final class Dialogue {
         if (plan != null) {
             new PlanText(console).print(plan);
             if (!plan.scripts().isEmpty()) {
-                console.line(Text.faint("Its scripts: " + server.command("plan --scripts --run " + question.run())));
+                console.line(Text.faint("To read its scripts: " + server.command("plan --scripts --run " + question.run())));
             }
         }
         console.line();
         String title = plan == null ? question.title() : approvalTitle(question, plan);
         console.line(Text.bold(title + (question.node().isEmpty() ? "" : " (" + question.node() + ")")));
         question.parts().forEach(part -> print(console, part));
+        if (!question.parts().isEmpty()) {
+            console.line();
+        }
         int width = question.choices().stream()
                 .mapToInt(choice -> choice.value().length())
                 .max()

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "follow", description = "Follow a run to its end, and ask its questions.")
 public final class FollowCommand implements Callable<Integer> {
 
-    static final String NO_WAIT = "Exit with 1 when the run needs a person who cannot be asked here.";
+    static final String NO_WAIT = "Exit with 1 if the run is stuck, or has a question that cannot be answered here.";
 
     private final Console console;
 

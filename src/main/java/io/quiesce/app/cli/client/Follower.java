@@ -8,6 +8,7 @@ import io.quiesce.core.api.AnswerRequest;
 import io.quiesce.core.api.Question;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
+import io.quiesce.core.basics.FurtherLines;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class Follower {
      * @param noWait whether to return when the run needs a person who cannot be asked here
      */
     int follow(boolean noWait) {
-        Thread onCtrlC = new Thread(() -> console.note("\nThe run goes on." + howToGoOn()));
+        Thread onCtrlC = new Thread(() -> console.note("\nThe run continues." + howToGoOn()));
         Runtime.getRuntime().addShutdownHook(onCtrlC);
         try {
             Result result = untilEnd(noWait);
@@ -85,7 +86,7 @@ final class Follower {
             boolean asked = putToPerson(questions);
             boolean stuck = status == RunStatus.stuck || !detail.incidents().isEmpty();
             if (noWait && !asked && (stuck || !questions.isEmpty())) {
-                console.note("The run needs a person." + howToGoOn());
+                console.note("The run needs attention." + howToGoOn());
                 return new Result(detail, questions);
             }
             polling.pause();
@@ -104,8 +105,8 @@ final class Follower {
                 dialogue = polling.read(() -> Dialogue.print(console, server, question));
                 printed.put(Dialogue.key(question), dialogue);
                 if (!dialogue.canAsk()) {
-                    console.note("Waiting for an answer to '%s', in the browser or by:\n  %s"
-                            .formatted(question.title(), dialogue.command()));
+                    console.note("Waiting for an answer to '%s', in the browser or with:\n  %s"
+                            .formatted(FurtherLines.marked(question.title()), dialogue.command()));
                 }
             }
             if (dialogue.canAsk()) {
@@ -120,10 +121,12 @@ final class Follower {
     private void ask(Question question, Dialogue dialogue) {
         Optional<AnswerRequest> answer = dialogue.ask();
         if (answer.isEmpty()) {
-            console.line(
-                    console.interactive()
-                            ? "The question was closed or has changed. Nothing was sent."
-                            : "The question stays open. Answer it in the browser, or by:\n  " + dialogue.command());
+            if (console.interactive()) {
+                console.line("The question was closed or has changed. Nothing was sent.");
+            } else {
+                console.line("The question stays open. Answer it in the browser, or with:");
+                console.line("  ", dialogue.command());
+            }
             return;
         }
         try {
@@ -131,7 +134,7 @@ final class Follower {
             console.line();
         } catch (RequestFailed e) {
             // the next round shows whether the question is still open
-            console.line(Text.bad(String.valueOf(e.getMessage())));
+            String.valueOf(e.getMessage()).lines().map(Text::bad).forEach(console::line);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.quiesce.app.cli.Exit;
 import io.quiesce.core.api.Plan;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
+import io.quiesce.core.basics.FurtherLines;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,12 +16,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "plan",
-        description = {"Make a runbook's plan, and change nothing.", "Exits with 1 if the plan is blocked."})
+        description = {"Show a runbook's plan without changing anything.", "Exits with 1 if the plan is blocked."})
 public final class PlanCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "RUNBOOK", description = "Its id.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "RUNBOOK", description = "The runbook's id.")
     private @Nullable String runbook;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "CLUSTER", description = "A cluster or a site.")
@@ -56,7 +57,7 @@ public final class PlanCommand implements Callable<Integer> {
                 awaitEnd(server, variables.start(server, runbook, cluster, true).id());
         int exitCode = print(planOf(server, ended));
         if (exitCode == Exit.OK && ended.run().status() != RunStatus.done) {
-            console.note(ended.headline());
+            console.note(FurtherLines.marked(ended.headline()));
         }
         return Math.max(exitCode, Follower.exitCode(ended.run().status()));
     }
@@ -77,7 +78,7 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             return server.plan(ended.run().id());
         } catch (RequestFailed e) {
-            throw e.status() == 404 ? CommandFailure.fault("No plan was made. " + ended.sentence()) : e;
+            throw e.status() == 404 ? CommandFailure.fault("No plan was made. " + FurtherLines.marked(ended.sentence())) : e;
         }
     }
 

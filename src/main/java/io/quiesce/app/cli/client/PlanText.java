@@ -30,15 +30,15 @@ final class PlanText {
         List<Plan.Finding> findings = joined(plan.findings());
         table(
                 findings.stream().filter(Plan.Finding::notChecked).toList(),
-                List.of("Not checked", "Why"),
+                List.of("Not checked", "Reason"),
                 finding -> List.of(Text.warning(finding.subject()), finding.text()));
         table(
                 plan.changes(),
-                List.of("Since the approval", "Where", "What"),
+                List.of("Since the approval", "Subject", "Details"),
                 change -> List.of(Text.warning(change.change()), change.where(), change.what()));
         table(
                 findings.stream().filter(finding -> !finding.notChecked()).toList(),
-                List.of("Finding", "Where", "What"),
+                List.of("Finding", "Subject", "Details"),
                 finding -> List.of(severity(finding.severity()), finding.subject(), finding.text()));
         checks(plan.checks());
         table(
@@ -54,6 +54,8 @@ final class PlanText {
         console.line(Text.faint("Plan hash: " + plan.hash()));
         if (plan.blocked()) {
             console.line(Text.bad("This plan cannot be approved. Fix what blocks it, and start again."));
+        } else if (findings.stream().anyMatch(finding -> finding.severity().equals("needs consent"))) {
+            console.line("Approving this plan accepts its warnings.");
         }
     }
 
@@ -82,7 +84,8 @@ final class PlanText {
 
     private static Text severity(String severity) {
         return switch (severity) {
-            case "blocks" -> Text.bad("blocks");
+            case "blocks" -> Text.bad("blocker");
+            case "needs consent" -> Text.warning("warning");
             case "informs" -> Text.faint("note");
             default -> Text.warning(severity);
         };
@@ -116,7 +119,7 @@ final class PlanText {
         check.objects()
                 .forEach(item -> console.line("  ", item.name(), item.detail().isEmpty() ? "" : ": " + item.detail()));
         if (check.remedy() != null) {
-            console.line("  Runbook that helps: ", check.remedy().runbook());
+            console.line("  Suggested runbook: ", check.remedy().runbook());
         }
         if (!advice.isEmpty()) {
             console.line("  Remedy: ", advice);

@@ -11,14 +11,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Start a runbook, show its plan, ask, and follow the run.",
-            "Without a terminal, it waits for somebody else to answer. Ctrl-C leaves the run going."
+            "Start a runbook, ask for approval, and follow the run.",
+            "Without a terminal, it waits for somebody else to answer. Ctrl-C does not stop the run."
         })
 public final class RunCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(index = "0", paramLabel = "RUNBOOK", description = "Its id; 'status CLUSTER' lists them.")
+    @Parameters(index = "0", paramLabel = "RUNBOOK", description = "The runbook's id; 'status CLUSTER' lists them.")
     private String runbook = "";
 
     @Parameters(index = "1", paramLabel = "CLUSTER", description = "A cluster or a site.")

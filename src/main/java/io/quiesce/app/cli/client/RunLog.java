@@ -60,7 +60,7 @@ final class RunLog {
         Instant started = turn.started();
         Instant ended = turn.ended();
         if (started != null) {
-            events.add(new Event(turn.name() + turn.run(), started, "", turn.name() + " begins", ""));
+            events.add(new Event(turn.name() + turn.run(), started, "", turn.name() + " started", ""));
         }
         if (started != null && ended != null) {
             events.add(new Event(
@@ -109,12 +109,12 @@ final class RunLog {
                 .filter(turn -> turn.started() == null)
                 .forEach(turn -> console.line(
                         turn.name(), " ", Words.state(turn.state().equals("waiting") ? "not_reached" : turn.state())));
-        console.line(Words.of(detail.run().status()), ": ", Text.bold(detail.headline()));
+        console.line(Words.label(detail.run()), ": ", Text.bold(detail.headline()));
         if (!detail.sentence().equals(detail.headline())) {
             console.line(detail.sentence());
         }
         if (!detail.advice().isEmpty()) {
-            console.line("What to do now: ", detail.advice());
+            console.line(detail.advice());
         }
         detail.warnings().forEach(warning -> console.line(Text.warning(warning)));
         // an earlier release does not send the list

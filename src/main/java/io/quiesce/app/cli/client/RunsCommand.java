@@ -29,7 +29,7 @@ public final class RunsCommand implements Callable<Integer> {
     @Option(names = "--text", paramLabel = "WORDS", description = "Search the runs' records.")
     private String text = "";
 
-    @Option(names = "--page", paramLabel = "N", description = "A further page of the list.")
+    @Option(names = "--page", paramLabel = "N", description = "The page of the list to print.")
     private String page = "";
 
     @Mixin
@@ -51,7 +51,7 @@ public final class RunsCommand implements Callable<Integer> {
             table.row(
                     run.id(),
                     Words.dayAndTime(run.started()),
-                    Words.of(run.status()),
+                    Words.label(run),
                     run.runbook(),
                     run.cluster() + (run.node().isEmpty() ? "" : "/" + run.node()),
                     run.startedBy(),
@@ -60,7 +60,7 @@ public final class RunsCommand implements Callable<Integer> {
         console.table(table);
         console.document(found);
         if (found.hasNext() && !console.json()) {
-            console.note("There are more: --page " + (found.page() + 1));
+            console.note("More runs: --page " + (found.page() + 1));
         }
         return Exit.OK;
     }

@@ -162,7 +162,7 @@ final class Server {
             // the timeout of a request would not cover the body of its response
             return client.sendAsync(request, BodyHandlers.ofString()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw unanswered(request, "gave no answer within " + TIMEOUT.toSeconds() + " s");
+            throw unanswered(request, "did not respond within " + TIMEOUT.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CommandFailure.fault("The command was interrupted.");
@@ -176,9 +176,9 @@ final class Server {
             if (cause instanceof SSLHandshakeException) {
                 throw new RequestFailed(
                         RequestFailed.NO_ANSWER,
-                        address + " failed in TLS (" + cause.getMessage() + "). For your own CA, use --ca-file.");
+                        address + " had a TLS error (" + cause.getMessage() + "). For your own CA, use --ca-file.");
             }
-            String how = cause instanceof SSLException ? "failed in TLS" : "closed the connection";
+            String how = cause instanceof SSLException ? "had a TLS error" : "closed the connection";
             throw unanswered(request, how + " (" + cause.getMessage() + ")");
         }
     }
@@ -200,7 +200,7 @@ final class Server {
             try {
                 return Json.read("the answer", body.get(), type);
             } catch (IllegalStateException e) {
-                throw new RequestFailed(status, address + " may run another release: " + e.getMessage());
+                throw new RequestFailed(status, address + " may run a different version: " + e.getMessage());
             }
         }
         if (status == 401) {
@@ -209,7 +209,7 @@ final class Server {
         }
         String message = body.map(json -> json.path("message").asText(""))
                 .filter(text -> !text.isBlank())
-                .orElseGet(() -> "%s answered with status %d, and not as Quiesce's API does.%s"
+                .orElseGet(() -> "%s returned status %d, but no Quiesce API response.%s"
                         .formatted(
                                 address,
                                 status,

@@ -29,7 +29,7 @@ final class ServerOptions {
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "Default: QUIESCE_SERVER, or else http://localhost:8080.")
+            description = {"The server. Default: QUIESCE_SERVER, or else", "  http://localhost:8080."})
     private @Nullable String server;
 
     @Option(
@@ -54,7 +54,7 @@ final class ServerOptions {
     Server open(Console console) {
         URI address = address(console);
         if (address.getScheme().equals("http") && !address.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
-            console.note("Warning: " + address + " has no TLS, so your login travels in clear text.");
+            console.note("Warning: " + address + " has no TLS, so your credentials are sent in clear text.");
         }
         HttpClient.Builder client = HttpClient.newBuilder();
         given(caFile, console, "QUIESCE_CA_FILE").ifPresent(file -> client.sslContext(trusting(file)));

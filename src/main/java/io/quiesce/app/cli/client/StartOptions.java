@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 /** The start variables of {@code plan} and {@code run}. */
 final class StartOptions {
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the record.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason, for the audit log.")
     private @Nullable String reason;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "For a runbook that is about one node.")
+    @Option(names = "--node", paramLabel = "NAME", description = "The node, for a single-node runbook.")
     private @Nullable String node;
 
-    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A further start variable, such as patch=true.")
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a start variable, such as patch=true.")
     private Map<String, String> variables = new LinkedHashMap<>();
 
     boolean isEmpty() {

@@ -22,13 +22,13 @@ import picocli.CommandLine.Parameters;
         name = "status",
         description = {
             "Print the last known state of the clusters.",
-            "Exits with 1 if one is degraded, serves no data, or is in an unknown state."
+            "Exits with 1 if one is not healthy. Warnings do not change the exit code."
         })
 public final class StatusCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Only this one, with its checks and runbooks.")
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Only this cluster, with its checks and runbooks.")
     private @Nullable String name;
 
     @Option(names = "--refresh", description = "Check the clusters now, and wait for the result.")
@@ -50,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
         clusters.forEach(each -> table.row(
                 each.cluster(),
                 each.stack(),
-                each.off() ? Text.faint("off") : Words.state(each.state()),
+                Words.label(each),
                 Words.dayAndTime(each.checkedAt()),
                 each.reason()));
         console.table(table);
@@ -104,7 +104,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (checks.isEmpty()) {
             return;
         }
-        Table table = new Table("Check", "Where", "Status", "Result");
+        Table table = new Table("Check", "Subject", "Status", "Result");
         checks.forEach(
                 check -> table.row(check.name(), check.subject(), Words.state(check.status()), check.sentence()));
         console.line();

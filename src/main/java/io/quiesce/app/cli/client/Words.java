@@ -1,7 +1,9 @@
 package io.quiesce.app.cli.client;
 
 import io.quiesce.app.cli.Text;
-import io.quiesce.core.api.RunStatus;
+import io.quiesce.core.api.ClusterEntry;
+import io.quiesce.core.api.RunEntry;
+import io.quiesce.core.facts.RunEnding;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -12,16 +14,36 @@ final class Words {
 
     private Words() {}
 
-    static Text of(RunStatus status) {
-        return state(status.name());
+    static Text label(RunEntry run) {
+        return switch (run.status()) {
+            case running -> new Text("Running", Text.Style.PLAIN);
+            case waiting -> Text.warning("Waiting for an answer");
+            case stuck -> Text.bad("Stuck");
+            case done -> Text.good("Done");
+            case done_with_remarks -> Text.warning("Done, with warnings");
+            case not_done -> Text.bad(RunEnding.label(run.outcome()));
+            case ended -> Text.warning("Ended");
+        };
     }
 
-    /** For the state of a run, a turn, a cluster or a check. */
+    static Text label(ClusterEntry cluster) {
+        if (cluster.off()) {
+            return Text.faint("Off");
+        }
+        return switch (cluster.state()) {
+            case "serves-data" -> Text.good("Healthy");
+            case "degraded" -> Text.warning("Degraded");
+            case "serves-no-data" -> Text.bad("Down");
+            default -> Text.warning("Unknown");
+        };
+    }
+
+    /** For the state of a turn or a check. */
     static Text state(String state) {
-        String words = state.replaceAll("[-_]", " ");
+        String words = state.replace('_', ' ');
         return switch (state) {
-            case "done", "ok", "serves-data" -> Text.good(words);
-            case "not_done", "stuck", "failed", "critical", "serves-no-data" -> Text.bad(words);
+            case "done", "ok" -> Text.good(words);
+            case "failed", "critical" -> Text.bad(words);
             case "running", "not_needed" -> new Text(words, Text.Style.PLAIN);
             default -> Text.warning(words);
         };

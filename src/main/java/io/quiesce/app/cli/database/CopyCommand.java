@@ -142,7 +142,7 @@ final class CopyCommand implements Callable<Integer> {
         long total = report.rows().values().stream().mapToLong(Long::longValue).sum();
         console.line(
                 Text.good("Copied"),
-                " %d rows of %d tables. The row counts agree."
+                " %d rows of %d tables. The row counts match."
                         .formatted(total, report.rows().size()));
         report.sealFaults().forEach(fault -> console.line(Text.warning("The seal was already broken: "), fault));
         if (report.sealFaults().isEmpty()) {

@@ -50,7 +50,7 @@ final class H2Snapshot implements AutoCloseable {
         }
         Tables tables = new Tables(session);
         if (!tables.names().containsAll(List.of("command", "lease"))) {
-            throw CommandFailure.fault(original + " is not a database of Quiesce: it lacks its tables.");
+            throw CommandFailure.fault(original + " is not a Quiesce database: its tables are missing.");
         }
         migrations.applyTo(database);
         tables.jdbc().sql("set lazy_query_execution true").update();

@@ -93,7 +93,7 @@ final class AnsibleImport {
         String earlier = clusterOfHost.putIfAbsent(host, group);
         try {
             if (earlier != null) {
-                throw new NotPortable("it is in both %s and %s, and went to the first".formatted(earlier, group));
+                throw new NotPortable("it is in both %s and %s, and was assigned to the first".formatted(earlier, group));
             }
             String connection = shortName(variables.text("ansible_connection").orElse("ssh"));
             if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {
@@ -134,7 +134,7 @@ final class AnsibleImport {
     private Map<String, Object> ssh(String host, HostVariables variables) {
         if (!variables.text("ansible_ssh_executable").orElse("ssh").matches("(.*/)?ssh")
                 || variables.text("ansible_paramiko_proxy_command").isPresent()) {
-            throw new NotPortable("Ansible reaches it through a program of its own");
+            throw new NotPortable("Ansible reaches it through a custom SSH program");
         }
         SshArguments arguments = new SshArguments(
                 Stream.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
@@ -200,7 +200,7 @@ final class AnsibleImport {
             if (Role.isWord(role) && (stack.roles().isEmpty() || stack.roles().contains(new Role(role)))) {
                 roles.add(role);
             } else {
-                omit(host, Kind.SETTING, "the group %s is no role of %s; see --role".formatted(group, stack.id()));
+                omit(host, Kind.SETTING, "the group %s is not a role of %s; see --role".formatted(group, stack.id()));
             }
         }
         if (!usual.isEmpty() && Collections.disjoint(roles, usual.values())) {

@@ -48,7 +48,7 @@ final class AnsibleList {
                     "The input has no host. Ansible prints this also when it cannot find or parse its inventory.");
         }
         if (list.groups().stream().anyMatch(group -> root.path(group).has("vars"))) {
-            throw CommandFailure.fault("The input keeps the variables of groups apart. Run Ansible without --export.");
+            throw CommandFailure.fault("The input lists group variables separately. Run Ansible without --export.");
         }
         return list;
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Validates an inventory. Only with {@code --connect} does it use keys and secrets, and reach hosts. */
-@Command(name = "check", description = "Validate an inventory and, with --connect, try its nodes.")
+@Command(name = "check", description = "Validate an inventory and, with --connect, test its nodes.")
 public final class CheckCommand implements Callable<Integer> {
 
     private final Console console;
@@ -30,7 +30,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--inventory", paramLabel = "FILE", description = "Default: inventory.yml.")
     private Path file = Path.of("inventory.yml");
 
-    @Option(names = "--connect", description = "Try each node's login, sudo, tools and BMC. Changes nothing.")
+    @Option(names = "--connect", description = "Test each node's login, sudo, tools and BMC. Changes nothing.")
     private boolean connect;
 
     @Option(names = "--cluster", paramLabel = "NAME", description = "Connect only to the nodes of this cluster.")
@@ -52,7 +52,7 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             inventory = InventoryFile.read(file, BuiltInStacks.stacks());
         } catch (InventoryFaults faulty) {
-            console.line(String.valueOf(faulty.getMessage()));
+            console.lines(String.valueOf(faulty.getMessage()));
             console.document(new Report(false, faulty.faults(), List.of(), List.of()));
             return Exit.FAULT;
         }
@@ -86,7 +86,7 @@ public final class CheckCommand implements Callable<Integer> {
         List<String> stacks = BuiltInStacks.shippedIds();
         List<String> ids = stacks.stream().map(stack -> stack + Stack.STATUS).toList();
         return StacksWithoutRunbook.sentences(inventory, ids, stacks).stream()
-                .map(sentence -> sentence + " Runbooks of your own are not looked at here.")
+                .map(sentence -> sentence + " This command does not see your own runbooks.")
                 .toList();
     }
 

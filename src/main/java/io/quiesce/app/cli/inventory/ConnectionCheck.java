@@ -48,7 +48,7 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
     /** What a secret store says about a failure is shown here only, since it goes into no record. */
     private static String text(SecretProblem problem) {
         String said = SecretMask.KNOWN.hide(problem.cause().errorOutput()).strip();
-        return said.isEmpty() ? problem.text() : problem.text() + " The command said: " + said;
+        return said.isEmpty() ? problem.text() : problem.text() + " Its error output: " + said;
     }
 
     private static Node withoutSudo(Node node) {

@@ -78,7 +78,7 @@ final class ImportCommand implements Callable<Integer> {
         if (imported.clusters().isEmpty()) {
             throw CommandFailure.fault(imported.omissions().stream()
                     .map(Omission::sentence)
-                    .collect(Collectors.joining("\n", "No host can be carried over.\n", "")));
+                    .collect(Collectors.joining("\n", "No host can be imported.\n", "")));
         }
         write(imported.yaml());
         Report report = new Report(
@@ -179,7 +179,7 @@ final class ImportCommand implements Callable<Integer> {
     private void write(String yaml) {
         if (Files.exists(output, LinkOption.NOFOLLOW_LINKS) && !force && !console.confirm("Replace " + output + "?")) {
             throw CommandFailure.fault(
-                    output + " exists, and stays as it is. Choose another file with --output, or add --force.");
+                    output + " already exists, and was not changed. Choose another file with --output, or add --force.");
         }
         try {
             Files.writeString(output, yaml);

@@ -52,7 +52,7 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name. Default: the stack.")
     private @Nullable String cluster;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The SSH user. Any but root needs passwordless sudo.")
+    @Option(names = "--user", paramLabel = "NAME", description = "The SSH user. Default: root. Other users need passwordless sudo.")
     private @Nullable String user;
 
     @Option(names = "--ssh-config", paramLabel = "FILE", description = "The ssh_config that the hosts need.")

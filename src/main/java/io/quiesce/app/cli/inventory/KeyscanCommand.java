@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
  * Adds unknown host keys to known_hosts, and never removes or replaces one. It works in rounds, because the hosts
  * behind a jump host can be asked only once that host is trusted.
  */
-@Command(name = "keyscan", description = "Show the fingerprints of unknown host keys, and add the keys after a yes.")
+@Command(name = "keyscan", description = "Show the fingerprints of unknown host keys, and add the keys once you confirm.")
 final class KeyscanCommand implements Callable<Integer> {
 
     private final Console console;
@@ -40,7 +40,7 @@ final class KeyscanCommand implements Callable<Integer> {
     @Option(names = "--inventory", paramLabel = "FILE", description = "Default: inventory.yml.")
     private Path file = Path.of("inventory.yml");
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Ask only the nodes of this cluster.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Scan only the nodes of this cluster.")
     private @Nullable String cluster;
 
     @Option(
@@ -94,7 +94,7 @@ final class KeyscanCommand implements Callable<Integer> {
         Set<List<Object>> offered = new HashSet<>();
         Map<Target, Node> open = new LinkedHashMap<>(nodes);
         while (!open.isEmpty()) {
-            console.progress("Asking for host keys…");
+            console.progress("Scanning host keys…");
             Map<Target, List<HostKeyScan>> scans = AllNodes.each(open, (target, node) -> scan(runner, target, node));
             List<HostKeyScan.Unknown> fresh = scans.values().stream()
                     .flatMap(found -> unknown(found).stream())
@@ -178,7 +178,7 @@ final class KeyscanCommand implements Callable<Integer> {
 
     private static void append(Path knownHosts, String line) {
         if (Files.exists(knownHosts) && !Files.isRegularFile(knownHosts)) {
-            throw CommandFailure.fault(knownHosts + " is no ordinary file. Name one as known-hosts in the inventory.");
+            throw CommandFailure.fault(knownHosts + " is not a regular file. Name one as known-hosts in the inventory.");
         }
         try {
             Files.createDirectories(knownHosts.toAbsolutePath().resolveSibling(""));

@@ -81,7 +81,7 @@ final class NodeProber {
         }
         String user = node.ssh().user();
         return id instanceof Exited exited && exited.ok()
-                ? failed("sudo does not lead to root", "Let the sudo of %s run commands as root.".formatted(user))
+                ? failed("sudo does not run commands as root", "Allow %s to run commands as root in sudoers.".formatted(user))
                 : failed(why(id), "Give %s sudo without a password.".formatted(user));
     }
 
@@ -95,7 +95,7 @@ final class NodeProber {
                 ? programs.check(target, runner)
                 : failed(
                         lacking.stream().map(Finding::text).collect(Collectors.joining(" ")),
-                        "Provide what the node lacks.");
+                        "Install or fix what is missing.");
     }
 
     private Probe bmc(Target target, Node node, boolean answers) {
@@ -118,7 +118,7 @@ final class NodeProber {
                     unknown.why(),
                     unknown.loginRefused()
                             ? "Check the BMC's user and password."
-                            : "Check the BMC's address, the way to it, and %s.".formatted(besides));
+                            : "Check the BMC's address, the route to it, and %s.".formatted(besides));
         }
         return answers && state instanceof PowerState.Off
                 ? failed(

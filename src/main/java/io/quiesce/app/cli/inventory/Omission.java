@@ -22,7 +22,7 @@ record Omission(Kind kind, String what, List<String> hosts) {
         IGNORED_HOST("Give these hosts a role"),
         /** The role is written, for users' own runbooks. */
         UNUSED_ROLE("No shipped runbook uses the role"),
-        SETTING("Not carried over"),
+        SETTING("Not imported"),
         SECRET("Not copied, since it may be a secret"),
         OTHER_HOST("Left out"),
         VARIABLE("Not used");

@@ -99,7 +99,7 @@ record StarterInventory(
         String assumed =
                 hosts.stream().filter(this::hasAssumedRoles).map(HostArgument::name).collect(Collectors.joining(", "));
         if (!assumed.isEmpty()) {
-            warnings.add("The roles %s are assumed for %s. Correct them in the file."
+            warnings.add("The roles %s are assumed for %s. Check them in the file."
                     .formatted(guide().assumedRoles(), assumed));
         }
         if (hasVPools()) {

@@ -24,7 +24,7 @@ public final class LintCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(paramLabel = "FOLDER", description = "Laid out like the folder of quiesce.runbooks.")
+    @Parameters(paramLabel = "FOLDER", description = "A folder of runbooks, as for quiesce.runbooks.")
     private Path folder = Path.of("");
 
     @Option(names = "--inventory", paramLabel = "FILE", description = "Also check stacks, nodes and roles against it.")
@@ -53,10 +53,10 @@ public final class LintCommand implements Callable<Integer> {
         console.line(
                 "Runbooks checked: %d. ".formatted(lint.runbooks().size()),
                 count == 0
-                        ? Text.good("No faults.")
-                        : Text.bad("Faults: %d. See docs/reference/rules.md.".formatted(count)));
+                        ? Text.good("No errors.")
+                        : Text.bad("Errors: %d. See docs/reference/rules.md.".formatted(count)));
         if (inventory == null) {
-            console.line(Text.faint("With --inventory, stacks and selections of nodes are checked too."));
+            console.line(Text.faint("With --inventory, stacks and node selectors are checked too."));
         }
         console.document(new Report(
                 lint.runbooks(),
@@ -70,7 +70,7 @@ public final class LintCommand implements Callable<Integer> {
 
     private FolderLint lint() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage("%s is no folder. Name the folder that holds the diagrams.".formatted(folder));
+            throw CommandFailure.usage("%s is not a folder. Name the folder that holds the diagrams.".formatted(folder));
         }
         try {
             return FolderLint.of(folder, Optional.ofNullable(inventory).map(InventoryCommand::require));

@@ -51,7 +51,7 @@ class OnATerminalIT {
         String screen = terminal.type("\003").awaitPrompt().text();
 
         assertThat(screen)
-                .contains("The run goes on.", "quiesce follow r1 --user ada", "quiesce abort r1")
+                .contains("The run continues.", "quiesce follow r1 --user ada", "quiesce abort r1")
                 .doesNotContain("hunter2");
         assertThat(terminal.exitCode()).isEqualTo(130);
         assertThat(server.requests)
@@ -66,7 +66,7 @@ class OnATerminalIT {
         server.on("GET /runs/r1", Bodies.run(done));
         server.on("GET /runs/r1/questions", List.of());
 
-        assertThat(terminal.awaitPrompt().text()).contains("Nothing was sent.", "done: It is done.");
+        assertThat(terminal.awaitPrompt().text()).contains("Nothing was sent.", "Done: It is done.");
         assertThat(terminal.exitCode()).isZero();
     }
 

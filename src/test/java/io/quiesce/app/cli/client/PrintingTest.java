@@ -55,7 +55,7 @@ class PrintingTest {
         end.putArray("warnings").add("noout is still set.");
 
         assertThat(printed(console -> new RunLog(console).printEnd(Json.read("a run", end, RunDetail.class))))
-                .contains("not done", "Look at db-1.", "noout is still set.", "hosts-restart")
+                .contains("Aborted: ", "Look at db-1.", "noout is still set.", "hosts-restart")
                 .contains("stays locked. A command may still run.");
     }
 

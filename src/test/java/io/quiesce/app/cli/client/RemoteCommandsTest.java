@@ -104,7 +104,7 @@ class RemoteCommandsTest {
                         "Approve this plan and start now?",
                         "Your answer")
                 .containsOnlyOnce("Lock cluster")
-                .endsWith("done: It is done.\n");
+                .endsWith("Done: It is done.\n");
         assertThat(sent("/runs", "variables/onlyNodes")).containsExactly("db-1");
         assertThat(sent(APPROVAL, "decision")).containsExactly("approve");
         assertThat(sent(APPROVAL, "planHash")).containsExactly("h1");
@@ -341,13 +341,13 @@ class RemoteCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serves-data, 0", "degraded, 1", "serves-no-data, 1", "unknown, 1"})
-    void statusIsGoodOnlyIfDataIsServed(String state, int exitCode) {
+    @CsvSource({"serves-data, Healthy, 0", "degraded, Degraded, 1", "serves-no-data, Down, 1", "unknown, Unknown, 1"})
+    void statusIsGoodOnlyIfDataIsServed(String state, String label, int exitCode) {
         server.on("GET /clusters", List.of(cluster(state, false)));
 
         Session session = script("status");
 
-        assertThat(session.out()).contains("racks", state.replace('-', ' '));
+        assertThat(session.out()).contains("racks", label);
         assertThat(session.exitCode()).isEqualTo(exitCode);
     }
 
@@ -366,7 +366,7 @@ class RemoteCommandsTest {
         server.on("GET /clusters/racks/runbooks", Bodies.RUNBOOKS);
         server.on("POST /clusters/racks/check", cluster("unknown", true));
 
-        assertThat(script("status racks --refresh").out()).contains("degraded", "hosts-reboot", "onlyNodes");
+        assertThat(script("status racks --refresh").out()).contains("Degraded", "hosts-reboot", "onlyNodes");
     }
 
     @Test
@@ -392,7 +392,7 @@ class RemoteCommandsTest {
     void anotherWebServerIsNamedAndItsRedirectIsNotFollowed() {
         server.on("GET /clusters", new Reply(200, "<html>"), new Reply(302, ""));
 
-        assertThat(script("status").err()).contains("not as Quiesce's API does");
+        assertThat(script("status").err()).contains("no Quiesce API response");
         assertThat(script("status").err()).contains("redirects to /login");
         assertThat(server.requests).hasSize(2);
     }

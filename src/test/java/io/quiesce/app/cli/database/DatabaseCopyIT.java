@@ -153,7 +153,7 @@ class DatabaseCopyIT {
         assertRefused(copyTo("postgres://me:hunter2@127.0.0.1/x"), "--to must be a URL");
         assertRefused(copyTo(target.url() + "x&password=hunter2"), "postgresx");
         Files.writeString(file, "");
-        assertRefused(copy(), "is not a database of Quiesce");
+        assertRefused(copy(), "is not a Quiesce database");
         Files.writeString(file, "text");
         assertRefused(copy(), "cannot be opened as an H2 database");
         Files.delete(file);

@@ -153,7 +153,7 @@ class ImportCommandTest {
         Session session = piped(Map.of("ansible_ssh_common_args", "-F " + own), "--ssh-config=" + other);
 
         assertThat(cluster().nodes().get(0).address()).isEqualTo("right.example.org");
-        assertThat(session.out()).contains("Not carried over: --ssh-config");
+        assertThat(session.out()).contains("Not imported: --ssh-config");
     }
 
     @Test
@@ -228,7 +228,7 @@ class ImportCommandTest {
         Session session = imported(LIST, "--cluster=mons=ceph", "--cluster=osds=ceph");
 
         assertThat(session.exitCode()).isEqualTo(1);
-        assertThat(session.out()).contains("it is in both mons and osds, and went to the first (ceph-2)");
+        assertThat(session.out()).contains("it is in both mons and osds, and was assigned to the first (ceph-2)");
     }
 
     @Test

@@ -56,7 +56,7 @@ class CiExampleIT {
         Job job = job();
 
         assertThat(job.exitCode()).as(job.log()).isZero();
-        assertThat(job.log()).contains("is valid", "No faults");
+        assertThat(job.log()).contains("is valid", "No errors");
         try (Stream<Path> files = Files.list(repository)) {
             assertThat(files).hasSize(2);
         }

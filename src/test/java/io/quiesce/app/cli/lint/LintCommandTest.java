@@ -37,7 +37,7 @@ class LintCommandTest {
         Session lint = Session.of("lint", folder.toString());
 
         assertThat(lint.exitCode()).as(lint.out()).isZero();
-        assertThat(lint.out()).contains("Runbooks checked: 1. No faults.");
+        assertThat(lint.out()).contains("Runbooks checked: 1. No errors.");
     }
 
     @Test
@@ -176,7 +176,7 @@ class LintCommandTest {
         Path saved = folder.resolve("shop-reboot-host.bpmn");
         edit(saved, "Shop: reboot one host", "Shop: my reboot");
 
-        assertThat(Session.of("lint", folder.toString()).out()).contains("Runbooks checked: 5. No faults.");
+        assertThat(Session.of("lint", folder.toString()).out()).contains("Runbooks checked: 5. No errors.");
         assertThat(Session.of("diagram", "shop-reboot-host", folder.toString()).exitCode())
                 .isEqualTo(1);
         assertThat(saved).content().contains("Shop: my reboot");

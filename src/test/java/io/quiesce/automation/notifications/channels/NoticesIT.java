@@ -390,7 +390,7 @@ class NoticesIT {
         JsonNode asked = advanceNotices("first").get(0);
         assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve an automatic shutdown on power failure?");
         assertThat(asked.get("detail").asText())
-                .startsWith("oskar asks for it.")
+                .startsWith("Requested by oskar.")
                 .endsWith(
                         "The backend nodes stay on. If the plan has warnings or is blocked, the shutdown waits for an answer. Reason: batteries");
         assertThat(asked.get("link").asText()).isEqualTo("https://quiesce.example.org/in-advance");
@@ -418,7 +418,7 @@ class NoticesIT {
 
     @Test
     void anAdministratorSeesWhichWaysWork() throws Exception {
-        int before = mails("mary@example.org", "adam asked for it").size();
+        int before = mails("mary@example.org", "Requested by adam").size();
 
         HttpResponse<String> refused = post("oskar", "operator", "/notices/test");
         HttpResponse<String> answer = post("adam", "administrator", "/notices/test");
@@ -428,7 +428,7 @@ class NoticesIT {
                 .isEqualTo("[{\"groups\":[\"managers\",\"operator\"],\"means\":\"mail\",\"problem\":\"\"},"
                         + "{\"groups\":[\"approver\"],\"means\":\"webhook\",\"problem\":\"no answer within 1000 ms\"},"
                         + "{\"groups\":[\"operator\"],\"means\":\"webhook\",\"problem\":\"\"}]");
-        assertThat(mails("mary@example.org", "adam asked for it")).hasSize(before + 1);
+        assertThat(mails("mary@example.org", "Requested by adam")).hasSize(before + 1);
     }
 
     @Test
