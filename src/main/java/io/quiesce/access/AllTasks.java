@@ -27,7 +27,7 @@ public final class AllTasks {
                 tasks.createTaskQuery().active().orderByTaskCreateTime().desc();
         filter.setQuery(newestFirst);
         filter.setProperties(Map.ofEntries(
-                Map.entry("description", "Everything that waits for a decision of yours"),
+                Map.entry("description", "All questions that you can answer"),
                 Map.entry("priority", -10),
                 Map.entry("refresh", true),
                 Map.entry("showUndefinedVariable", false),

@@ -100,7 +100,7 @@ public final class People {
         out.println();
         if (fromLab.contains(ADMIN)) {
             others.forEach(this::shutOut);
-            out.println("  These logins were made in a lab. Each is locked until it gets a new password:");
+            out.println("  These logins were created in a lab. Each is locked until it gets a new password:");
         } else {
             out.println("  A lab has used this database. Is each of these logins one that you know?");
         }
@@ -162,7 +162,7 @@ public final class People {
         out.println("  " + heading);
         out.println("    login     " + ADMIN);
         out.println("    password  " + password);
-        out.println("  It is kept nowhere else. Log in, change it, and make logins for people.");
+        out.println("  It is stored nowhere else. Log in, change it, and create your users.");
         out.println();
         out.flush();
     }

@@ -122,7 +122,7 @@ class PeopleIT {
 
         String printed = started();
 
-        assertThat(printed).contains("made in a lab", "    berta\n").doesNotContain("    operator\n");
+        assertThat(printed).contains("created in a lab", "    berta\n").doesNotContain("    operator\n");
         assertThat(isLoginOf("berta", "own-password")).isFalse();
         assertThat(started()).isEmpty();
     }

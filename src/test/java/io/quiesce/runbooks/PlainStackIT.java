@@ -187,7 +187,7 @@ class PlainStackIT {
         assertThat(rest.page("/runs?outcome=End_Looked")).doesNotContain("/runs/" + run);
         assertThat(rest.post("/runs/" + run + "/abort", "{\"reason\": \"again\"}")
                         .toString())
-                .contains("This run has ended already");
+                .contains("This run has already ended");
     }
 
     @Test

@@ -51,7 +51,7 @@ interface FrontPageCases extends TidyUpRuns {
 
         assertThat(front.statusCode()).isEqualTo(403);
         assertThat(front.body())
-                .contains("Only operators, approvers, auditors, editors and administrators may look at this page.");
+                .contains("Only operators, approvers, auditors, editors and administrators may view this page.");
     }
 
     @Test

@@ -60,7 +60,7 @@ interface RunAbortCases extends TidyUpRuns {
         assertThat(abort("edda", run, "{\"reason\":\"x\"}").statusCode()).isEqualTo(403);
         assertThat(live("aude", run).at("/notes").findValuesAsText("text"))
                 .containsExactly(
-                        "edda was refused: Only operators, approvers, auditors and administrators may look at runs.",
+                        "edda was refused: Only operators, approvers, auditors and administrators may view runs.",
                         "aude was refused: Only operators and administrators may abort a run.",
                         "arno was refused: Only operators and administrators may abort a run.");
     }
@@ -93,7 +93,7 @@ interface RunAbortCases extends TidyUpRuns {
         String run = finish(start("because"));
 
         HttpResponse<String> ended = abort("olga", run, "{\"reason\":\"x\"}");
-        assertThat(refusalMessage(409, ended)).contains("has ended already");
+        assertThat(refusalMessage(409, ended)).contains("has already ended");
     }
 
     @Test
@@ -103,10 +103,10 @@ interface RunAbortCases extends TidyUpRuns {
 
         HttpResponse<String> again = abort("olga", run, "{\"reason\":\"second\"}");
 
-        assertThat(refusalMessage(409, again)).isEqualTo("This run is being aborted already.");
+        assertThat(refusalMessage(409, again)).isEqualTo("This run is already being aborted.");
         assertThat(live("aude", run).at("/notes").findValuesAsText("text"))
                 .containsExactly(
-                        "olga was refused: This run is being aborted already.", "The run was aborted by olga: first");
+                        "olga was refused: This run is already being aborted.", "The run was aborted by olga: first");
     }
 
     @Test
@@ -117,8 +117,8 @@ interface RunAbortCases extends TidyUpRuns {
         HttpResponse<String> answer = abort("olga", run, "{\"reason\":\"too late\"}");
 
         assertThat(refusalMessage(409, answer))
-                .isEqualTo("The diagram of this run waits for no abort at this point. The run goes on to its end."
-                        + " What its tasks ask can still be decided in Tasklist.");
+                .isEqualTo("The runbook does not allow an abort at this point. The"
+                        + " run continues. You can still answer its questions.");
         assertThat(task(run, "Task_After").getName()).isEqualTo("Put things away");
     }
 
@@ -137,7 +137,7 @@ interface RunAbortCases extends TidyUpRuns {
 
         assertThat(before.at("/noAbort").isNull()).isTrue();
         assertThat(past.at("/noAbort").asText())
-                .contains("ovs-m1 was asked to leave at", "What its tasks ask can still be decided in Tasklist.")
+                .contains("ovs-m1 was asked to leave at", "You can still answer its questions.")
                 .isEqualTo(refusal);
         assertThat(live("olga", run).at("/noAbort").isNull()).isTrue();
     }
@@ -147,7 +147,7 @@ interface RunAbortCases extends TidyUpRuns {
         String run = start("because");
         abort("olga", run, "{\"reason\":\"first\"}");
 
-        assertThat(live("aude", run).at("/noAbort").asText()).isEqualTo("This run is being aborted already.");
+        assertThat(live("aude", run).at("/noAbort").asText()).isEqualTo("This run is already being aborted.");
     }
 
     private String refusalMessage(int status, HttpResponse<String> answer) {

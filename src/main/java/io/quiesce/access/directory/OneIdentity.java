@@ -72,13 +72,13 @@ public final class OneIdentity implements SamePerson {
         return before.isEmpty() || before.equalsIgnoreCase(after) || !hasDirectoryAccounts()
                 ? Optional.empty()
                 : Optional.of(
-                        "With single sign-on, the mail address tells who you are. Ask an administrator to change it.");
+                        "With single sign-on, your mail address identifies you. Ask an administrator to change it.");
     }
 
     /** Returns why only an administrator may delete their own user, whose address would go with it. */
     public Optional<String> mayNotDeleteOwnUser() {
         return hasDirectoryAccounts()
-                ? Optional.of("With single sign-on, your user tells who you are. Ask an administrator to delete it.")
+                ? Optional.of("With single sign-on, your user account identifies you. Ask an administrator to delete it.")
                 : Optional.empty();
     }
 

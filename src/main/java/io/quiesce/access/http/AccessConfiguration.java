@@ -350,7 +350,7 @@ class AccessConfiguration {
                 .exceptionHandling(refused -> refused.accessDeniedHandler((request, response, why) -> RefusalBody.write(
                         response,
                         HttpStatus.FORBIDDEN,
-                        "Only operators, approvers, auditors and administrators may look at this.")))
+                        "Only operators, approvers, auditors and administrators may view this.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(AccessConfiguration::isProbe)

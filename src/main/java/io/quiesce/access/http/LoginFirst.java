@@ -27,7 +27,7 @@ enum LoginFirst implements AuthenticationEntryPoint {
     private static final String WRONG = "The login was refused: unknown name or wrong password.";
     private static final String NO_TOKEN =
             "The token was refused: it is unknown, expired or revoked, or the login of its owner has changed or lapsed.";
-    static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
+    static final String ENDED = "You are not logged in, or your session has ended. Log in and try again.";
 
     @Override
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)

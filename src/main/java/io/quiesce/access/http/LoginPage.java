@@ -29,8 +29,8 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 final class LoginPage {
 
-    private static final String WRONG = "This login was refused: the name or the password is wrong."
-            + " After several wrong passwords the answer takes some seconds.";
+    private static final String WRONG = "This login was refused: the name or the password is wrong. After several"
+            + " wrong passwords, each attempt is delayed by a few seconds.";
 
     private static final String STILL_AT_PROVIDER = "You are logged out of Quiesce, but may still be logged in at the"
             + " provider of single sign-on. Close the browser before somebody else uses it.";

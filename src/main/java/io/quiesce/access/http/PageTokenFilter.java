@@ -36,6 +36,6 @@ final class PageTokenFilter extends OncePerRequestFilter {
         }
         response.setHeader(CsrfConstants.CSRF_TOKEN_HEADER_NAME, CsrfConstants.CSRF_TOKEN_HEADER_REQUIRED);
         response.sendError(
-                HttpServletResponse.SC_FORBIDDEN, "The token of this page is missing or old. Load it again.");
+                HttpServletResponse.SC_FORBIDDEN, "This page's CSRF token is missing or expired. Reload the page.");
     }
 }

@@ -29,7 +29,7 @@ final class SameOriginFilter extends OncePerRequestFilter {
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String REFUSAL =
-            "This change does not come from a page of Quiesce. A program sends X-Requested-With: quiesce.";
+            "This request did not come from a Quiesce page. API clients must send X-Requested-With: quiesce.";
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)

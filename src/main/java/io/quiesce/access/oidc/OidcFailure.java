@@ -16,12 +16,12 @@ public final class OidcFailure extends RuntimeException {
     enum Reason {
         PROVIDER_UNAVAILABLE(
                 HttpStatus.SERVICE_UNAVAILABLE,
-                "Single sign-on is not available; the server's log says why. Local accounts still work."),
+                "Single sign-on is not available; see the server log. Local accounts still work."),
         UNKNOWN_STATE(HttpStatus.BAD_REQUEST, "This login has expired, or began in another window. Try again."),
         DENIED_BY_PROVIDER(HttpStatus.UNAUTHORIZED, "The provider has refused this login."),
         INVALID_RESPONSE(
                 HttpStatus.BAD_GATEWAY,
-                "The provider did not confirm this login; the server's log says why. Local accounts still work.");
+                "The provider did not confirm this login; see the server log. Local accounts still work.");
 
         private final HttpStatus status;
         private final String sentence;

@@ -31,7 +31,7 @@ record Caller(String login, Set<String> groups, boolean byToken) {
     /** Returns why the caller may not issue a token for this owner; empty if they may. */
     Optional<String> mayNotIssueFor(String owner, Collection<String> serviceAccounts) {
         if (byToken) {
-            return Optional.of("A token cannot make tokens. Log in with your password.");
+            return Optional.of("A token cannot create tokens. Log in with your password.");
         }
         if (ServiceAccounts.isOne(groups)) {
             return Optional.of("A service account gets its tokens from an administrator.");
@@ -40,11 +40,11 @@ record Caller(String login, Set<String> groups, boolean byToken) {
             return Optional.empty();
         }
         if (!isAdministrator()) {
-            return Optional.of("Only administrators may make a token for a service account.");
+            return Optional.of("Only administrators may create a token for a service account.");
         }
         return serviceAccounts.contains(owner)
                 ? Optional.empty()
-                : Optional.of("'%s' is not in the group '%s'. People make their tokens themselves."
+                : Optional.of("'%s' is not in the group '%s'. Users create their own tokens."
                         .formatted(RequestRefused.quoted(owner), ServiceAccounts.GROUP));
     }
 }

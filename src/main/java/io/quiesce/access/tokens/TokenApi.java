@@ -35,7 +35,7 @@ final class TokenApi {
     }
 
     @Operation(
-            summary = "Make a token. This needs a password: a token cannot make tokens.",
+            summary = "Create a token. This needs a password: a token cannot create tokens.",
             security = @SecurityRequirement(name = "password"))
     @PostMapping(path = Routes.TOKENS, consumes = MediaType.APPLICATION_JSON_VALUE)
     @ResponseStatus(HttpStatus.CREATED)

@@ -179,7 +179,7 @@ public final class Tokens {
         } catch (DateTimeException noDay) {
             // refused below
         }
-        throw RequestRefused.wrong("The last day ('until') is '%s', expected one from %s to %s."
+        throw RequestRefused.wrong("The expiry date ('until') is '%s', expected one from %s to %s."
                 .formatted(RequestRefused.quoted(until), today(), latestDay()));
     }
 

@@ -8,8 +8,8 @@ import java.util.List;
 public enum DiagramCode implements FindingCode {
     RULE_EXCEPTION("The diagram breaks the rule '{rule}' here on purpose: {reason}", "rule", "reason"),
     DIFFERS_FROM_SHIPPED(
-            "This diagram differs from the shipped one.[ Removed: '{removed:', '}'.][ Changed:"
-                    + " '{changed:', '}'.][ Added: '{added:', '}'.][ Other flows lead on from: '{rerouted:', '}'.]",
+            "This diagram differs from the shipped one.[ Removed: '{removed:', '}'.][ Changed: '{changed:',"
+                    + " '}'.][ Added: '{added:', '}'.][ Changed connections: '{rerouted:', '}'.]",
             "removed",
             "changed",
             "added",
@@ -28,7 +28,7 @@ public enum DiagramCode implements FindingCode {
     INVALID_NODES("{reason}", "reason"),
     INVALID_VALUE("{reason}", "reason"),
     INVALID_COMMAND("{reason}", "reason"),
-    NOBODY_TO_ASK("All nodes that could answer this step are left out. Leave one of them in."),
+    NOBODY_TO_ASK("All nodes that could answer this step are left out. Include at least one of them."),
     ALL_NODES_LEFT_OUT("All nodes of this step are left out, so it does nothing.");
 
     private final FindingTemplate template;

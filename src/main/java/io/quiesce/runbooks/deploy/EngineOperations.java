@@ -132,7 +132,7 @@ final class EngineOperations {
         }
         if (entity.equals(EntityTypes.IDENTITY_LINK)
                 || (entity.equals(EntityTypes.TASK) && REASSIGNMENTS.contains(first.getOperationType()))) {
-            return AuditEvent.of(AuditKind.TASK_REASSIGNED, person, "Changed who has a task");
+            return AuditEvent.of(AuditKind.TASK_REASSIGNED, person, "Reassigned a task");
         }
         String text = "Used the engine's operation %s on %s".formatted(first.getOperationType(), entity);
         return AuditEvent.of(AuditKind.ENGINE_OPERATION, person, text)

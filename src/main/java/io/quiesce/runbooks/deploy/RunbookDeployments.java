@@ -99,7 +99,7 @@ final class RunbookDeployments {
         } catch (RuntimeException failed) {
             Optional<String> misfit = misfitMessage(failed);
             if (misfit.isPresent()) {
-                return new Undeployable(List.of("The database cannot keep it: " + misfit.get()));
+                return new Undeployable(List.of("The database cannot store it: " + misfit.get()));
             }
             if (isTransient(failed)) {
                 return new RetryLater(failed);
@@ -107,8 +107,8 @@ final class RunbookDeployments {
             if (failed instanceof ProcessEngineException) {
                 return new Undeployable(List.of(String.valueOf(failed.getMessage())));
             }
-            log.error("a runbook cannot be deployed by a fault of the program", failed);
-            return new Undeployable(List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
+            log.error("an internal error stopped the deployment of a runbook", failed);
+            return new Undeployable(List.of("Internal error: %s. See the server log.".formatted(failed)));
         }
     }
 
@@ -242,9 +242,9 @@ final class RunbookDeployments {
                     .deploy();
         } catch (DeploymentRefused refused) {
             throw new ProcessEngineException(
-                    "It would take the place of the version of '%s' that came with the deployment '%s', which breaks today's rules and"
+                    "It would replace the version of '%s' from the deployment '%s', which breaks the current rules and"
                                     .formatted(runbook, before.getName())
-                            + " cannot be kept in its place. Deploy that one anew first. "
+                            + " cannot be restored. Fix and redeploy that one first. "
                             + refused.getMessage(),
                     refused);
         }

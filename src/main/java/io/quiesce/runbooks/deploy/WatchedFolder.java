@@ -82,7 +82,7 @@ final class WatchedFolder {
             FolderRunbooks found = dealWith(files);
             if (found.runbooks().isEmpty()) {
                 log.warn(
-                        "There is no runbook (*.bpmn) in {} yet, nor in processes below it. It is watched.",
+                        "There is no runbook (*.bpmn) in {} or its subfolder processes yet. Watching for changes.",
                         files.folder());
             }
         });
@@ -123,7 +123,7 @@ final class WatchedFolder {
             List<FolderRefusal> all = new ArrayList<>(refused);
             all.add(new FolderRefusal(
                     "The folder %s (quiesce.runbooks) cannot be read".formatted(folder.get()),
-                    List.of(away + ". What is deployed stays as it is; it is looked for again every few seconds.")));
+                    List.of(away + ". Deployed runbooks stay in use. Quiesce retries every few seconds.")));
             notDeployed.replace(Door.WATCHED, all);
             return Optional.empty();
         }

@@ -84,7 +84,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
         byte[] bad = {bytes[position]};
         return FileText.unreadable(
                 bytes,
-                "It should be written in %s, and line %d is not: the byte %s there is no character. In Windows-1252 it is '%s'."
+                "It is not valid %s: line %d has the invalid byte %s. In Windows-1252 it is '%s'."
                         .formatted(
                                 name, line, HexFormat.of().withUpperCase().formatHex(bad), new String(bad, WINDOWS)));
     }

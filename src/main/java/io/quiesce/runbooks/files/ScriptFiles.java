@@ -187,7 +187,7 @@ public final class ScriptFiles {
         }
         if (OF_ENGINE.matcher(name).matches()) {
             throw new UnusableScript(
-                    subject + " is named like a diagram or a form.", "Give it an ending such as .sh or .py.");
+                    subject + " is named like a diagram or a form.", "Give it an extension such as .sh or .py.");
         }
         FileText file = fileOf(name)
                 .map(files::get)
@@ -201,7 +201,7 @@ public final class ScriptFiles {
             throw new UnusableScript(subject + " cannot be read. " + fault.problem(), fault.remedy());
         });
         if (file.text().indexOf('\0') >= 0) {
-            throw new UnusableScript(subject + " is no text: it has a zero byte.", "Save it as UTF-8.");
+            throw new UnusableScript(subject + " is not a text file: it contains a zero byte.", "Save it as UTF-8.");
         }
         ScriptText text = new ScriptText(file.text());
         // interpreters disagree on whether it ends a comment, so the approver could not tell what runs

@@ -38,8 +38,8 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
     /** The number of bytes within which the first element of a diagram must begin. */
     private static final int BEGINNING = 8192;
 
-    static final String NO_ORDINARY_FILE = "It is no ordinary file. Put a copy of the file there.";
-    static final String UNREADABLE = "It cannot be read: %s. Let the user that Quiesce runs as read it.";
+    static final String NO_ORDINARY_FILE = "It is not a regular file. Put a copy of the file there.";
+    static final String UNREADABLE = "It cannot be read: %s. Give Quiesce's user read access.";
 
     public FolderFiles {
         contents = new TreeMap<>(contents);
@@ -56,11 +56,11 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             Files.newDirectoryStream(folder).close();
             return folder;
         } catch (NoSuchFileException missing) {
-            throw new FolderUnusable(name, "there is none");
+            throw new FolderUnusable(name, "it does not exist");
         } catch (NotDirectoryException file) {
             throw new FolderUnusable(name, "it is a file");
         } catch (InvalidPathException letters) {
-            throw new FolderUnusable(name, "the locale has no such letters; start Quiesce with LC_ALL=C.UTF-8");
+            throw new FolderUnusable(name, "the locale cannot encode its name; start Quiesce with LC_ALL=C.UTF-8");
         } catch (IOException unreadable) {
             throw new FolderUnusable(name, "it cannot be read, " + unreadable);
         }

@@ -39,8 +39,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
     private static final class FolderMerge {
 
         private static final String UNUSED =
-                "No runbook in the folder uses it, and one uses only what is deployed with it."
-                        + " Put the runbook that uses it beside it.";
+                "No runbook in the folder uses it, so it has no effect. Add the runbook that uses it to the folder.";
 
         private final Path folder;
         private final FolderScripts scripts;
@@ -59,7 +58,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             byName.forEach((name, same) -> {
                 if (same.size() > 1) {
                     String places = same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
-                    fault(name, "It lies there more than once: %s. Leave only one.".formatted(places));
+                    fault(name, "It exists more than once: %s. Keep only one.".formatted(places));
                 } else if (same.get(0).getValue() instanceof Unusable unusable) {
                     fault(same.get(0).getKey(), unusable.why());
                 } else if (same.get(0).getValue() instanceof DecodedText text) {

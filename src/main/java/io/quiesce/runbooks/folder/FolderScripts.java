@@ -63,7 +63,7 @@ final class FolderScripts {
 
     private void add(String name, FolderFileContent content) {
         if (own.containsKey(name) || faults.containsKey(name)) {
-            faults.put(name, "It lies there twice, also in %s. Leave only one.".formatted(ScriptFiles.PLACE));
+            faults.put(name, "It exists twice, also in %s. Keep only one.".formatted(ScriptFiles.PLACE));
         } else if (content instanceof Unusable unusable) {
             faults.put(name, unusable.why());
         } else if (content instanceof DecodedText text) {

@@ -47,7 +47,7 @@ public record ProcessFiles(Map<String, String> diagrams, Set<String> processes, 
         return FolderRefusal.ofFile(
                 String.join(", ", copies),
                 folder,
-                "It holds the process %s, and so does %s. Give the process another id, or leave the file out."
+                "It contains the process %s, and so does %s. Give the process another id, or leave the file out."
                         .formatted(id, own));
     }
 

@@ -93,7 +93,7 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
     private static String whyAsked(DelegateExecution task, Question question) {
         Object failure = question == Question.RESOLVE_FAILURE ? task.getVariable("failure") : null;
         return failure == null
-                ? "The run came to the question '%s', and it asks nobody."
+                ? "The run stopped at the question '%s', because a read-only run cannot ask."
                         .formatted(
                                 Objects.requireNonNullElse(task.getCurrentActivityName(), task.getCurrentActivityId()))
                 : Json.read("a failure", failure.toString(), Failure.class).summary();

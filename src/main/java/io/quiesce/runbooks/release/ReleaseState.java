@@ -50,13 +50,13 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
         }
         return groups.contains(APPROVER)
                 ? Optional.empty()
-                : Optional.of("A release needs somebody of the group '%s'.".formatted(APPROVER));
+                : Optional.of("Only a member of the group '%s' can release a runbook.".formatted(APPROVER));
     }
 
     /** Returns why this person may not release it; empty if the person may. */
     public Optional<String> refusal(String person, Collection<String> groups, SamePerson same) {
         if (missing() == 0) {
-            return Optional.of("This content is released already.");
+            return Optional.of("This version is already released.");
         }
         if (refusalByRole(groups).isPresent()) {
             return refusalByRole(groups);
@@ -64,11 +64,11 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
         Optional<String> editor =
                 editors.stream().filter(login -> same.isSame(login, person)).findFirst();
         if (editor.isPresent()) {
-            return editor.map("A release needs another person than %s, who deployed this content."::formatted);
+            return editor.map("The release must come from someone other than %s, who deployed this version."::formatted);
         }
         return other(person, same).isPresent()
                 ? Optional.empty()
-                : people().findFirst().map("The second release needs another person than %s."::formatted);
+                : people().findFirst().map("The second release must come from someone other than %s."::formatted);
     }
 
     /** Returns somebody with whom this person would be two. */

@@ -45,6 +45,6 @@ final class AnswerApi {
             Visitor visitor) {
         Map<String, @Nullable Object> answer = QuestionBodies.answer(questions.one(runId, taskId, visitor), request);
         questions.answer(runId, taskId, Optional.ofNullable(request.planHash()), answer);
-        return new Receipt(runId, "Your answer was taken.");
+        return new Receipt(runId, "Your answer was recorded.");
     }
 }

@@ -111,7 +111,7 @@ final class FollowApi {
     RunDetail readRun(@PathVariable String runId) {
         List<String> meant = rows.idsShortenedTo(runId);
         if (meant.size() > 1) {
-            throw RequestRefused.wrong("'%s' begins the ids of several runs, expected one of %s."
+            throw RequestRefused.wrong("'%s' matches the ids of several runs, expected one of %s."
                     .formatted(runId, String.join(", ", meant)));
         }
         LiveRun live = reader.read(meant.isEmpty() ? runId : meant.get(0), 0, null)

@@ -85,7 +85,7 @@ final class QuestionBodies {
         }
         if (question.plan() == null && request.planHash() != null) {
             throw RequestRefused.notNow(
-                    "Your answer is for a plan, but the question '%s' approves none. It does not count."
+                    "Your answer is for a plan, but the question '%s' is not an approval. The answer was not recorded."
                             .formatted(question.title()));
         }
         Map<String, @Nullable Object> answer =

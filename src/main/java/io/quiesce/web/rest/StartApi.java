@@ -101,7 +101,7 @@ final class StartApi {
         Map<String, Object> given = Objects.requireNonNullElse(request.variables(), Map.of());
         for (String name : List.of(StartForm.CLUSTER, PLAN_ONLY)) {
             if (given.containsKey(name)) {
-                throw RequestRefused.wrong("'%s' is among the variables, expected it beside them.".formatted(name));
+                throw RequestRefused.wrong("'%s' is inside 'variables', expected it at the top level of the request.".formatted(name));
             }
         }
         Map<String, @Nullable Object> values =

@@ -163,7 +163,7 @@ public record RunQuery(
             known.add(order.word());
         }
         throw RequestRefused.unexpected(
-                "sort", sort, "one of " + String.join(", ", known) + ", with a - before it for the other way round");
+                "sort", sort, "one of " + String.join(", ", known) + ", with a leading - for descending order");
     }
 
     /** A date without a time means the start of that day. As an upper bound it means the start of the next day. */

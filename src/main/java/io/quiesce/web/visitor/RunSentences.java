@@ -13,20 +13,19 @@ public final class RunSentences {
     public static final String ABORT_NEEDS_REASON = "An abort needs a reason: {\"reason\": \"…\"}.";
     public static final String NEEDS_NODE = "Name the node or the batch: {\"node\": \"…\"}.";
     public static final String SKIP_NEEDS_REASON = "A skip needs a reason: {\"node\": \"…\", \"reason\": \"…\"}.";
-    public static final String ENDED_ALREADY = "This run has ended already; there is nothing to abort.";
+    public static final String ENDED_ALREADY = "This run has already ended; there is nothing to abort.";
     public static final String BEING_ABORTED =
-            "The run is being aborted: its remote work is stopped and what it created is removed.";
-    public static final String ABORTED_ALREADY = "This run is being aborted already.";
-    public static final String MOVES_ON = "The run moves on just now; ask for the abort again.";
+            "The run is being aborted: Quiesce stops its commands and cleans up.";
+    public static final String ABORTED_ALREADY = "This run is already being aborted.";
+    public static final String MOVES_ON = "The run is between two steps. Try the abort again.";
     public static final String GIVING_BACK_NEEDS_REASON =
-            "Giving a cluster back needs what you saw there: {\"reason\": \"…\"}.";
+            "Releasing a cluster lock needs a reason that says what you checked: {\"reason\": \"…\"}.";
     public static final String NOTHING_TO_GIVE_BACK =
-            "This run keeps no cluster as effect unknown; there is nothing to give back.";
-    public static final String NOTHING_STUCK = "Nothing of this run is stuck; there is nothing to try again.";
+            "This run has left no cluster locked; there is nothing to release.";
+    public static final String NOTHING_STUCK = "No step of this run is stuck; there is nothing to retry.";
     public static final String NOT_APPROVED = "Nobody has approved its shutdown in advance.";
 
-    private static final String PAST_THE_POINT = "This run is past the point of no return: %s was asked to leave at %s;"
-            + " from then on there is no way back, and the run goes on to its end.";
+    private static final String PAST_THE_POINT = "This run is past the point of no return: %s was asked to leave at %s. It can no longer be aborted.";
 
     private RunSentences() {}
 
@@ -40,12 +39,12 @@ public final class RunSentences {
     }
 
     public static String notSearchable(String name, Set<String> known) {
-        return "'%s' is none of what runs can be searched by: %s."
+        return "'%s' is not a search filter, expected one of %s."
                 .formatted(name, String.join(", ", new TreeSet<>(known)));
     }
 
     public static String tooLong(String name, int length, String unit, int atMost) {
-        return "'%s' has %d %s, at most %d are taken.".formatted(name, length, unit, atMost);
+        return "'%s' has %d %s, expected at most %d.".formatted(name, length, unit, atMost);
     }
 
     /**
@@ -54,7 +53,7 @@ public final class RunSentences {
      */
     public static String noWayBack(Optional<PointOfNoReturn> passed, boolean asks) {
         String reason = passed.map(point -> PAST_THE_POINT.formatted(point.node(), TimeFormat.text(point.since())))
-                .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.");
-        return reason + (asks ? " What its tasks ask can still be decided in Tasklist." : "");
+                .orElse("The runbook does not allow an abort at this point. The run continues.");
+        return reason + (asks ? " You can still answer its questions." : "");
     }
 }

@@ -173,7 +173,7 @@ class WatchedFolderIT {
             assertThat(refusal.why())
                     .singleElement()
                     .asString()
-                    .startsWith("processes/x.bpmn [unreadable-file]: This is no BPMN diagram: ");
+                    .startsWith("processes/x.bpmn [unreadable-file]: This is not a BPMN diagram: ");
         });
 
         write(folder, "x.bpmn", copy(ASSESS, id));
@@ -251,7 +251,7 @@ class WatchedFolderIT {
                 .isInstanceOfSatisfying(DeploymentOutcome.Undeployable.class, refused -> assertThat(refused.why())
                         .singleElement()
                         .asString()
-                        .startsWith("Quiesce itself failed: java.lang.NullPointerException"));
+                        .startsWith("Internal error: java.lang.NullPointerException"));
     }
 
     @Test

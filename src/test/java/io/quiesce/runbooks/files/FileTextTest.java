@@ -48,7 +48,7 @@ class FileTextTest {
 
         assertThat(FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)).fault())
                 .contains(new DecodingFault(
-                        "It should be written in UTF-8, and line 2 is not: the byte FC there is no character."
+                        "It is not valid UTF-8: line 2 has the invalid byte FC."
                                 + " In Windows-1252 it is 'ü'.",
                         "Save it as UTF-8."));
     }

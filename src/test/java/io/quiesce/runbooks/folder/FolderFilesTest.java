@@ -87,7 +87,7 @@ class FolderFilesTest {
                         .isEqualTo("<ü/>"));
         assertThat(files.contents().get("latin.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.Unusable.class, latin -> assertThat(latin.why())
-                        .startsWith("It should be written in UTF-8, and line 1 is not: the byte FC ")
+                        .startsWith("It is not valid UTF-8: line 1 has the invalid byte FC.")
                         .endsWith(" Save it as UTF-8."));
     }
 

@@ -96,9 +96,9 @@ class FolderRunbooksTest {
 
         assertThat(found().runbooks()).isEmpty();
         assertThat(faults())
-                .containsExactly("The file vxvm-assess-recovery.bpmn in /runbooks is not deployed: It lies there more"
+                .containsExactly("The file vxvm-assess-recovery.bpmn in /runbooks is not deployed: It exists more"
                         + " than once: processes/vxvm-assess-recovery.bpmn, vxvm-assess-recovery.bpmn."
-                        + " Leave only one.");
+                        + " Keep only one.");
     }
 
     @Test
@@ -121,8 +121,8 @@ class FolderRunbooksTest {
         assertThat(found().runbooks()).hasSize(1);
         assertThat(faults())
                 .containsExactly(
-                        "The file flush-volumes.bpmn in /runbooks is not deployed: No runbook in the folder uses it,"
-                                + " and one uses only what is deployed with it. Put the runbook that uses it beside it.");
+                        "The file flush-volumes.bpmn in /runbooks is not deployed: No runbook in the folder"
+                                + " uses it, so it has no effect. Add the runbook that uses it to the folder.");
     }
 
     @Test

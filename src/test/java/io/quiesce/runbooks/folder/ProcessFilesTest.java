@@ -24,7 +24,7 @@ class ProcessFilesTest {
                 .extracting(FolderRefusal::what, FolderRefusal::why)
                 .containsExactly(tuple(
                         "The file try.bpmn in /runbooks is not deployed",
-                        List.of("It holds the process night, and so does night.bpmn."
+                        List.of("It contains the process night, and so does night.bpmn."
                                 + " Give the process another id, or leave the file out.")));
     }
 

@@ -59,7 +59,7 @@ class ScriptRulesTest {
     @ParameterizedTest
     @CsvSource({
         "no, systemctl stop db, name, changes something",
-        "yes, true, cluster, a name that Quiesce uses",
+        "yes, true, cluster, a reserved name",
         "yes, sh -c {{name}}, name, be run as code"
     })
     void theCallIsCheckedLikeTheTaskThatItReplaces(String acts, String line, String keepAs, String problem) {

@@ -44,8 +44,8 @@ class SubmissionTest {
         files.put(WATCH, FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)));
 
         assertThat(faults(files)).singleElement().satisfies(fault -> assertThat(fault)
-                .startsWith(WATCH + " [unreadable-file]: It should be written in UTF-8, and line ")
-                .endsWith(" there is no character. In Windows-1252 it is 'ü'. Save it as UTF-8."));
+                .startsWith(WATCH + " [unreadable-file]: It is not valid UTF-8: line ")
+                .endsWith(" has the invalid byte FC. In Windows-1252 it is 'ü'. Save it as UTF-8."));
     }
 
     @ParameterizedTest
@@ -66,9 +66,8 @@ class SubmissionTest {
                 text -> text.replace("http://camunda.org/schema/1.0/bpmn", "http://operaton.org/schema/1.0/bpmn"));
 
         assertThat(faults(texts(operaton)))
-                .containsExactly(DIAGRAM + " [unreadable-file]: The diagram is made for Operaton"
-                        + " (http://operaton.org/schema/1.0/bpmn), and this engine reads nothing of its steps, forms and"
-                        + " settings. Draw it in Camunda Modeler as a diagram for Camunda 7.");
+                .containsExactly(DIAGRAM + " [unreadable-file]: The diagram is made for Operaton (http://operaton.org/schema/1.0/bpmn), so this engine"
+                        + " cannot read its steps, forms and settings. Draw it in Camunda Modeler as a diagram for Camunda 7.");
     }
 
     @Test

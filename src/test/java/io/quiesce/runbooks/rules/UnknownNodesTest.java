@@ -61,7 +61,7 @@ class UnknownNodesTest {
 
     @Test
     void onlyARunbookForOneNodeHasANodeOfItsOwn() {
-        String none = "Its runs are about a whole cluster, so there is no node that 'node' stands for.";
+        String none = "This runbook acts on a whole cluster, so 'node' selects no node.";
 
         assertThat(problems(runbook("open-vstorage-shutdown", "node"))).containsExactly(none);
         assertThat(problems(runbook("open-vstorage-shutdown-rack-9", "node"))).containsExactly(none);

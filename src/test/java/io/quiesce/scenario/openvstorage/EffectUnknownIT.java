@@ -40,7 +40,7 @@ class EffectUnknownIT extends VxScenarioIT {
 
         assertThat(leases()).isZero();
         assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("admin checked the cluster"));
-        assertThat(giveBack("admin", run).message()).contains("keeps no cluster");
+        assertThat(giveBack("admin", run).message()).contains("left no cluster locked");
     }
 
     private Desk.Answer giveBack(String person, Run run) {

@@ -73,11 +73,11 @@ class StuckRunIT extends WithPages {
         runs.awaitOver(run);
         assertThat(notes(run))
                 .containsExactly(
-                        "anna was refused: Only operators and administrators may try again what is stuck.",
+                        "anna was refused: Only operators and administrators may retry a stuck step.",
                         "oskar retried the stuck step.");
         HttpResponse<String> again = ask("oskar", run, "retry");
         assertThat(again.statusCode()).isEqualTo(409);
-        assertThat(again.body()).contains("Nothing of this run is stuck; there is nothing to try again.");
+        assertThat(again.body()).contains("No step of this run is stuck; there is nothing to retry.");
         assertThat(ask("oskar", "no-such-run", "retry").statusCode()).isEqualTo(404);
     }
 

@@ -16,13 +16,13 @@ class NoWayBackTest {
     void saysSinceWhenAndWhy() {
         assertThat(RunSentences.noWayBack(ASKED, false))
                 .isEqualTo(
-                        "This run is past the point of no return: vx-4 was asked to leave at 2026-03-14 03:20:36 UTC;"
-                                + " from then on there is no way back, and the run goes on to its end.");
+                        "This run is past the point of no return: vx-4 was asked to leave"
+                                + " at 2026-03-14 03:20:36 UTC. It can no longer be aborted.");
     }
 
     @Test
     void speaksOfTasklistOnlyWhileATaskIsOpen() {
-        assertThat(RunSentences.noWayBack(ASKED, true)).endsWith("can still be decided in Tasklist.");
+        assertThat(RunSentences.noWayBack(ASKED, true)).endsWith("can still answer its questions.");
         assertThat(RunSentences.noWayBack(ASKED, false)).doesNotContain("Tasklist");
         assertThat(RunSentences.noWayBack(Optional.empty(), false)).doesNotContain("Tasklist");
     }
@@ -30,6 +30,6 @@ class NoWayBackTest {
     @Test
     void namesNoPointOfNoReturnIfNoneIsRecorded() {
         assertThat(RunSentences.noWayBack(Optional.empty(), false))
-                .isEqualTo("The diagram of this run waits for no abort at this point. The run goes on to its end.");
+                .isEqualTo("The runbook does not allow an abort at this point. The run continues.");
     }
 }

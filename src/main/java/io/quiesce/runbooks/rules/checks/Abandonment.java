@@ -43,11 +43,10 @@ public final class Abandonment {
                 .findFirst()
                 .map(end -> call.violation(
                         Rule.ABANDONMENT_IGNORED,
-                        "The run would go on after somebody has abandoned '%s', at its end %s."
+                        "The run would continue after somebody has abandoned '%s', at its end %s."
                                 .formatted(phase.id(), end.getId()),
-                        "Put the call into a sub-process with an escalation boundary event for"
-                                + " 'Abandoned', which that end must raise. Or ask for the outcome"
-                                + " at a gateway behind the call."));
+                        "Put the call into a sub-process with an escalation boundary event for 'Abandoned',"
+                                + " which that end must raise. Or test the outcome at a gateway after the call."));
     }
 
     /** Whether any activity follows the call. The next iteration of the call's own loop counts too. */

@@ -25,15 +25,15 @@ public final class CallRules {
                             process.getValue(),
                             process.getKey(),
                             Rule.NO_RUNBOOK,
-                            "The process is not executable, so the engine only keeps its drawing.",
+                            "The process is not executable, so it cannot run.",
                             "Set 'Executable' of the process, or of its pool."));
         }
         return Stream.of(new Violation(
                 contents.files().get(0),
                 Rule.NO_RUNBOOK,
-                "There is no runbook in this deployment, and runbooks only use what is deployed with them: it would change"
-                        + " nothing.",
-                "Deploy it together with the runbook that uses it and everything else that the runbook uses."));
+                "There is no runbook in this deployment, so it would have no"
+                        + " effect. A runbook uses only the files deployed with it.",
+                "Deploy it together with the runbook that uses it."));
     }
 
     public static Stream<Violation> uncalledPhase(Contents contents) {
@@ -44,9 +44,9 @@ public final class CallRules {
                         diagram -> diagram.violation(
                                 Rule.UNCALLED_PHASE,
                                 diagram.process(),
-                                "No runbook of this deployment calls this phase, and a runbook only calls the version that was"
-                                        + " deployed with it: nobody would use this one.",
-                                "Deploy it together with each runbook that calls it and everything else that the runbook uses."));
+                                "No runbook in this deployment calls this phase, so it would have"
+                                        + " no effect. A runbook uses only the phases deployed with it.",
+                                "Deploy it together with each runbook that calls it."));
     }
 
     /** Whether an unreadable file may call this diagram, directly or indirectly. */

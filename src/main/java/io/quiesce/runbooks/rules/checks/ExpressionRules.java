@@ -52,7 +52,7 @@ public final class ExpressionRules {
                                 element,
                                 Rule.FOREIGN_CODE,
                                 "The expression %s %s.".formatted(text, violation),
-                                "Compare variables only; what has to be computed is a step's work.")),
+                                "Only compare variables. Compute values in a step.")),
                 read.fault().stream()
                         .map(fault -> new Violation(
                                 file,
@@ -71,7 +71,7 @@ public final class ExpressionRules {
                 .map(text -> diagram.violation(
                         Rule.BROKEN_EXPRESSION,
                         element,
-                        "The condition '%s' is a text, neither true nor false.".formatted(text),
-                        "Write all of it into one expression: ${variable} or ${variable == 'value'}."));
+                        "The condition '%s' evaluates to text, not to true or false.".formatted(text),
+                        "Write it as one expression: ${variable} or ${variable == 'value'}."));
     }
 }

@@ -42,7 +42,7 @@ final class FeelRules {
                             Rule.BROKEN_EXPRESSION,
                             field,
                             "The FEEL expression '%s' cannot be read.".formatted(text),
-                            "Correct it; FEEL compares by a single '='."))));
+                            "Correct it; FEEL compares with a single '='."))));
         }
         return violations;
     }

@@ -16,7 +16,7 @@ final class FormSentences {
     static Violation noForm(FormUse use) {
         return use.violation(
                 Rule.MISSING_FORM,
-                "A person is shown no form here.",
+                "This element has no form.",
                 "Choose 'Camunda Form' and the id of a form in the Modeler's group Forms.");
     }
 
@@ -38,9 +38,9 @@ final class FormSentences {
         return use.violation(
                 Rule.FORM_REFERENCE,
                 use.key() != null
-                        ? "The form is named by the key '%s', which depends on where its file lies."
+                        ? "The form is named by the key '%s', which depends on the file's location."
                                 .formatted(use.key())
-                        : "The form '%s' may be another version than the one deployed with the diagram."
+                        : "The form '%s' may be a different version from the one deployed with the diagram."
                                 .formatted(use.ref()),
                 "Choose 'Camunda Form', the form's id, and the binding 'deployment'.");
     }
@@ -49,36 +49,36 @@ final class FormSentences {
         return form.violation(
                 Rule.TEXT_WITHOUT_LIMIT,
                 field,
-                "A text of more than 4000 characters cannot be kept, and this field takes one.",
-                "Set its 'Maximum length' to %d at the most.".formatted(longest));
+                "This field accepts more than the 4000 characters that can be stored.",
+                "Set its 'Maximum length' to %d or less.".formatted(longest));
     }
 
     static String missingKey(ParsedForm form, String key) {
         return form.shows(key)
-                ? "The form '%s' does not hand over '%s', since the field is disabled or in a group with a path"
+                ? "The form '%s' does not submit '%s', since the field is disabled or in a group with a path"
                         .formatted(form.id(), key)
                 : "The form '%s' does not ask for '%s', which the runbook needs".formatted(form.id(), key);
     }
 
     static String misspelledKey(ParsedForm form, String key, String meant) {
-        return "The form '%s' hands over '%s', and perhaps '%s' is meant".formatted(form.id(), key, meant);
+        return "The form '%s' submits '%s', but perhaps '%s' is meant".formatted(form.id(), key, meant);
     }
 
     static String reservedKey(ParsedForm form, String key) {
-        return "The form '%s' hands over '%s', which steps use for themselves".formatted(form.id(), key);
+        return "The form '%s' submits '%s', which is a reserved name".formatted(form.id(), key);
     }
 
     static Violation noChoices(FormUse use) {
         return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
-                "The property 'choices' is empty, and no answer would be taken.",
+                "The property 'choices' is empty, so no answer would be accepted.",
                 "List the answers in it, separated by commas.");
     }
 
     static Violation unknownChoice(FormUse use, String property, String word, List<String> choices) {
         return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
-                "The property '%s' names '%s', which is none of the choices %s."
+                "The property '%s' names '%s', which is not among the choices %s."
                         .formatted(property, word, String.join(", ", choices)),
                 "Correct the word, or add it to 'choices'.");
     }
@@ -87,9 +87,9 @@ final class FormSentences {
         return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
                 offered.isEmpty()
-                        ? "The form '%s' has no options for 'decision'; the task takes %s."
+                        ? "The form '%s' has no options for 'decision'; the task accepts %s."
                                 .formatted(form.id(), String.join(", ", choices))
-                        : "The form '%s' offers %s as 'decision'; the task takes %s."
+                        : "The form '%s' offers %s as 'decision'; the task accepts %s."
                                 .formatted(form.id(), String.join(", ", offered), String.join(", ", choices)),
                 "Give the field with the key 'decision' the same options as the task's property 'choices'.");
     }

@@ -54,7 +54,7 @@ public final class LeaseFirst {
             return Stream.of(diagram.violation(
                     Rule.LEASE_NOT_FIRST,
                     node,
-                    "A run comes to it without having locked the cluster.",
+                    "A run reaches it before locking the cluster.",
                     "Make Lock cluster the first task of %s, with nothing but gateways before it."
                             .formatted(diagram.id())));
         }
@@ -62,7 +62,7 @@ public final class LeaseFirst {
                 ? Stream.of(diagram.violation(
                         Rule.LEASE_NOT_FIRST,
                         node,
-                        "It is asynchronous, so that a run has begun before Lock cluster can refuse it.",
+                        "It is asynchronous, so a run would start before Lock cluster can refuse it.",
                         "Clear 'Asynchronous before' and 'Asynchronous after'."))
                 : Stream.empty();
     }
@@ -77,7 +77,7 @@ public final class LeaseFirst {
                 .map(task -> diagram.violation(
                         Rule.LEASE_NOT_FIRST,
                         task,
-                        "A run comes to it when it holds the cluster already, and is refused.",
-                        "Lead the way back to what follows Lock cluster."));
+                        "A run can reach it again while holding the cluster lock, and would be refused.",
+                        "Connect the loop to the step after Lock cluster."));
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoopRules {
 
     private static final String REMEDY = "Draw a runbook for one node, and run it from a second runbook with the"
-            + " template 'Run a runbook on each node'. See docs/edit-runbooks.md.";
+            + " template 'Run a runbook on each node'. See /manual/edit-runbooks.";
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*node\\s*}}");
 
@@ -50,7 +50,7 @@ public final class LoopRules {
         String collection = variableOf(loop.getCamundaCollection());
         if (answers(contents, activity.diagram()).anyMatch(collection::equals)) {
             return Optional.of(
-                    "It loops over '%s', but the answer of a host is one text and no list.".formatted(collection));
+                    "It loops over '%s', but a host's output is text, not a list.".formatted(collection));
         }
         return NodeSelector.NODE.equals(loop.getCamundaElementVariable()) && usesNodeOfRun(contents, activity)
                 ? Optional.of(

@@ -57,8 +57,8 @@ public final class Outcomes {
 
     private static String problem(Optional<String> outcome) {
         return outcome.map(word ->
-                        "Its outcome is '%s', which a caller does not ask for and takes for success.".formatted(word))
-                .orElse("It gives no outcome, and a caller asks for it.");
+                        "Its outcome is '%s', which a caller does not test and treats as success.".formatted(word))
+                .orElse("It sets no outcome, but a caller tests one.");
     }
 
     /** Returns the caller's expressions that read the outcome of the call. */

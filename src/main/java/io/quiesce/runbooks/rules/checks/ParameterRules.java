@@ -36,7 +36,7 @@ public final class ParameterRules {
                 .filter(name -> !known.contains(name))
                 .map(name -> use.violation(
                         Rule.UNKNOWN_PARAMETER,
-                        "The step '%s' knows no parameter '%s'; it knows %s."
+                        "The step '%s' has no parameter '%s'; it has %s."
                                 .formatted(
                                         use.step().name(), name, known.isEmpty() ? "none" : String.join(", ", known)),
                         "Remove it or correct its name."));
@@ -72,7 +72,7 @@ public final class ParameterRules {
         boolean isReserved =
                 FactSyntax.TAKEN.contains(name) || Variables.ALWAYS.contains(name) || Outcomes.OUTCOME.equals(name);
         return input.kind() == InputKind.NAME && (isReserved || contents.isOfSteps(name))
-                ? Optional.of("'%s' is '%s', a name that Quiesce uses for itself".formatted(input.name(), name))
+                ? Optional.of("'%s' is '%s', which is a reserved name".formatted(input.name(), name))
                 : Optional.empty();
     }
 
@@ -84,7 +84,7 @@ public final class ParameterRules {
                 .filter(given -> isOutOfRange(given.value()))
                 .map(given -> new RefusedInput(
                         given.where(),
-                        "'%s' is '%s', expected more than nothing and %d days at the most"
+                        "'%s' is '%s', expected more than zero and at most %d days"
                                 .formatted(DRAIN_LIMIT, given.value(), MAX_DRAIN.toDays())))
                 .distinct();
     }
@@ -115,7 +115,7 @@ public final class ParameterRules {
         }
         if (nodes.strip().equals(NodeSelector.NODE)) {
             return contents.isAboutNoNode(diagram)
-                    ? Optional.of("Its runs are about a whole cluster, so there is no node that '%s' stands for."
+                    ? Optional.of("This runbook acts on a whole cluster, so '%s' selects no node."
                             .formatted(NodeSelector.NODE))
                     : Optional.empty();
         }

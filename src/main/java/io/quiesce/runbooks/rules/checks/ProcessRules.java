@@ -39,9 +39,9 @@ public final class ProcessRules {
                 .map(diagram -> diagram.violation(
                         Rule.UNKNOWN_RUNBOOK,
                         diagram.process(),
-                        "By its id the process is no runbook that comes with Quiesce, no copy of one, and for no other stack of the inventory.",
-                        ("Give it the id of the runbook of which it is a copy, with a hyphen and a word of your own behind: %s."
-                                        + " A runbook for a stack of your own begins with the word of the stack and a hyphen.")
+                        "The process id matches no shipped runbook, no copy of one, and no stack in the inventory.",
+                        ("Use the id of the original runbook, followed by a hyphen and a suffix: %s."
+                                        + " For your own stack, begin the id with the stack's name and a hyphen.")
                                 .formatted(contents.originals().ids().stream()
                                         .sorted()
                                         .map(id -> id + "-…")

@@ -36,12 +36,12 @@ public final class StepRules {
                 .map(use -> use.task().isCamundaAsyncBefore()
                         ? use.violation(
                                 Rule.ASYNC_BEFORE,
-                                "Lock cluster is asynchronous, so that whoever starts a run is not told that it is refused.",
+                                "Lock cluster is asynchronous, so the person who starts a run would not see a refusal.",
                                 "Clear 'Asynchronous before'.")
                         : use.violation(
                                 Rule.ASYNC_BEFORE,
-                                "The step runs in the transaction of what is before it, which is undone and done again"
-                                        + " when the step cannot begin.",
+                                "The step shares a transaction with the previous element, which"
+                                        + " is rolled back and repeated if the step cannot start.",
                                 "Set 'Asynchronous before'."));
     }
 }

@@ -53,7 +53,7 @@ public final class Timers {
         return values.of(event.diagram(), variable)
                 .filter(given -> time.isUnreadable(given.value()))
                 .map(given -> {
-                    String problem = "'%s' is '%s', and a timer that it is meant for cannot read that as a %s."
+                    String problem = "'%s' is '%s', which the timer that uses it cannot read as a %s."
                             .formatted(variable, given.value(), time.kind());
                     return given.where().violation(Rule.BROKEN_TIMER, problem, time.remedy());
                 });
@@ -97,7 +97,7 @@ public final class Timers {
         }
 
         String remedy() {
-            return "Write it as ISO 8601 does, such as %s, or as an expression.".formatted(example);
+            return "Write it in ISO 8601, such as %s, or as an expression.".formatted(example);
         }
     }
 }

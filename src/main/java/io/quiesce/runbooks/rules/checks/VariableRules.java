@@ -30,7 +30,7 @@ public final class VariableRules {
                 .filter(name -> !variables.isKnownAtEnd(name, call.element()))
                 .map(name -> call.violation(
                         Rule.UNDEFINED_VARIABLE,
-                        "The call takes '%s' back, which %s never sets.".formatted(name, called.id()),
+                        "The call expects the output '%s', which %s never sets.".formatted(name, called.id()),
                         "Correct its name in the 'Out mapping', or have the called process set it."))
                 .toList();
     }
@@ -72,7 +72,7 @@ public final class VariableRules {
         return without.stream()
                 .map(call -> call.violation(
                         use.rule(),
-                        "The call does not hand over '%s', which %s reads.".formatted(use.variable(), diagram.id()),
+                        "The call does not pass '%s', which %s reads.".formatted(use.variable(), diagram.id()),
                         "Add an 'In mapping' to '%s'.".formatted(use.variable())));
     }
 
@@ -81,10 +81,10 @@ public final class VariableRules {
                 ? diagram.violation(
                         use.rule(),
                         use.element(),
-                        "The step needs '%s', and nothing gives it.".formatted(use.variable()),
+                        "The step needs '%s', but nothing sets it.".formatted(use.variable()),
                         ProcessRules.isTakeLease(use.element())
                                 ? "Add the field to the start form. After a timer, apply the template 'Lock cluster for a timer'."
-                                : "Give it as an input parameter, or hand the variable over.")
+                                : "Add an input parameter, or pass the variable in the call.")
                 : diagram.violation(
                         use.rule(),
                         use.element(),

@@ -42,7 +42,7 @@ public final class WaitRules {
     private static final String ENDLESS_EVENT =
             "It waits for something that may never happen, and nothing ends the wait.";
     private static final String ENDLESS_LOOP =
-            "It waits again and again as long as nothing says otherwise, and nothing ends that.";
+            "It waits in a loop that has no timeout.";
 
     /** The variables by which steps request another round. */
     private final List<String> roundRequests;
@@ -76,8 +76,7 @@ public final class WaitRules {
                 Rule.ENDLESS_WAIT,
                 node,
                 problem,
-                "Put a timer beside it: an event-based gateway, a boundary event, or a branch of its own that leads to"
-                        + " a person.");
+                "Add a timer: an event-based gateway, a boundary event, or a branch of its own that leads to a person.");
     }
 
     private static boolean waitsForAnEvent(FlowNode node) {

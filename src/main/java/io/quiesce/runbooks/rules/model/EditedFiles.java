@@ -57,7 +57,7 @@ public record EditedFiles(Contents contents) {
     private static Violation moved(Violation breach, Located<?> place) {
         return place.violation(
                 breach.rule(),
-                "%s This shows at %s in the shipped %s.".formatted(breach.problem(), breach.element(), breach.file()),
+                "%s This occurs at %s in the shipped %s.".formatted(breach.problem(), breach.element(), breach.file()),
                 breach.remedy());
     }
 }

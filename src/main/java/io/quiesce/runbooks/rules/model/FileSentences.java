@@ -13,7 +13,7 @@ final class FileSentences {
         return new Violation(
                 file,
                 Rule.UNREADABLE_FILE,
-                "The diagram is made for %s, and this engine reads nothing of its steps, forms and settings."
+                "The diagram is made for %s, so this engine cannot read its steps, forms and settings."
                         .formatted(engine),
                 "Draw it in Camunda Modeler as a diagram for Camunda 7.");
     }
@@ -27,7 +27,7 @@ final class FileSentences {
     }
 
     static Violation noDiagram(String file, RuntimeException broken) {
-        return new Violation(file, Rule.UNREADABLE_FILE, "This is no BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
+        return new Violation(file, Rule.UNREADABLE_FILE, "This is not a BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
     }
 
     static Violation processWithoutId(String file) {
@@ -40,10 +40,9 @@ final class FileSentences {
                 file,
                 id,
                 Rule.UNREADABLE_FILE,
-                "The process does not say whether it is executable: the engine leaves it out today and"
-                        + " reads it after its next start.",
-                "Set 'Executable' of the process, or of its pool; if it is only drawn to be read,"
-                        + " clear it again.");
+                "The process does not say whether it is executable: the engine"
+                        + " would ignore it now, but load it after a restart.",
+                "Set 'Executable' of the process, or of its pool; if it is only documentation, clear it again.");
     }
 
     static Violation duplicateProcess(String file, String id, String otherFile) {
@@ -51,7 +50,7 @@ final class FileSentences {
                 file,
                 id,
                 Rule.UNREADABLE_FILE,
-                "The file %s holds a process of this id too.".formatted(otherFile),
+                "The file %s also contains a process with this id.".formatted(otherFile),
                 "Leave one of them out, or give one another id.");
     }
 
@@ -62,14 +61,14 @@ final class FileSentences {
 
     static Violation formWithoutId(String file) {
         return new Violation(
-                file, Rule.UNREADABLE_FILE, "This is no form with an id.", "Create it with Camunda Modeler as a form.");
+                file, Rule.UNREADABLE_FILE, "This is not a form with an id.", "Create it with Camunda Modeler as a form.");
     }
 
     static Violation noForm(String file, JsonProcessingException broken) {
         return new Violation(
                 file,
                 Rule.UNREADABLE_FILE,
-                "This is no form, by its line %d: %s."
+                "This is not a valid form, at line %d: %s."
                         .formatted(broken.getLocation().getLineNr(), broken.getOriginalMessage()),
                 SAVE_IT);
     }

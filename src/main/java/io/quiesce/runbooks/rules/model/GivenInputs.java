@@ -67,6 +67,6 @@ public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput,
     }
 
     public static Violation refused(Located<?> where, String why) {
-        return where.violation(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
+        return where.violation(Rule.REFUSED_VALUE, why + ".", "Enter a value in the expected format.");
     }
 }

@@ -22,8 +22,8 @@ final class SafetySentences {
                 file,
                 task,
                 Rule.ANSWERS_NOT_TOLD_APART,
-                "After '%s' the run goes on with %s.".formatted(choice, next.getId()),
-                "Lead '%s' to an end, or to a step that tidies up.".formatted(choice));
+                "After '%s' the run continues with %s.".formatted(choice, next.getId()),
+                "Lead '%s' to an end, or to a clean-up step.".formatted(choice));
     }
 
     static Violation answersAlike(String file, String task, String one, String other, Set<FlowNode> next) {
@@ -33,9 +33,9 @@ final class SafetySentences {
                 file,
                 task,
                 Rule.ANSWERS_NOT_TOLD_APART,
-                "After '%s' the run does the same as after '%s': it comes to %s."
+                "After '%s' the run does the same as after '%s': it reaches %s."
                         .formatted(one, other, String.join(", ", ids)),
-                "Ask for the answer at a gateway behind the task, and lead each answer to a place of its own.");
+                "Test the answer at a gateway after the task, and give each answer its own branch.");
     }
 
     static Violation followUpMissing(Diagram diagram, FlowNode task, Diagram runbook, String followUps) {
@@ -43,14 +43,14 @@ final class SafetySentences {
                 Rule.STEP_WITHOUT_ITS_END,
                 task,
                 "A run of %s can end without '%s' after it.".formatted(runbook.id(), followUps),
-                "Draw that step behind it, on every path to an end.");
+                "Draw that step after it, on every path to an end.");
     }
 
     static Violation abortWithoutCleanUp(Diagram runbook) {
         return runbook.violation(
                 Rule.STEP_WITHOUT_ITS_END,
                 runbook.process(),
-                "An abort ends the run without 'Clean up', and what a step does on the nodes goes on.",
+                "An abort ends the run without 'Clean up', so commands keep running on the nodes.",
                 "Draw Clean up into the event sub-process that waits for the abort.");
     }
 
@@ -67,7 +67,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.STEP_TOO_EARLY,
                 node,
-                "It is done for all nodes at the same time, and they have to go one after the other.",
+                "It runs on all nodes in parallel, but must run on one at a time.",
                 "Choose a sequential multi-instance.");
     }
 
@@ -75,7 +75,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,
-                "A run can come to it without a plan that a person has approved.",
+                "A run can reach it without a plan that a person has approved.",
                 "Put Run pre-flight checks and Approve plan before it, and let only 'approve' lead to it.");
     }
 
@@ -83,7 +83,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.FORCE_NOT_CONFIRMED,
                 task,
-                "A run can come to it although nobody has chosen '%s' and had it confirmed by a second person."
+                "A run can reach it although nobody has chosen '%s' and had it confirmed by a second person."
                         .formatted(choice),
                 "Let a choice of the property 'forceful' lead to Confirm force, and only 'confirm' to this step.");
     }
@@ -98,7 +98,7 @@ final class SafetySentences {
     static Violation gatePassedAlone(StepTask gate) {
         return gate.violation(
                 Rule.FORCE_NOT_CONFIRMED,
-                "After this gate has failed, a run can go on to a change although no two people have agreed.",
+                "After this gate has failed, a run can reach a change without a second person's confirmation.",
                 "Call the phase 'Check, ask if it fails' instead. It leads 'retry' back to the check, and 'skip' to Confirm force. After 'abandon', only clean up.");
     }
 
@@ -106,7 +106,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,
-                "A run can come to it before the pre-flight checks have made a plan.",
+                "A run can reach it before the pre-flight checks have made a plan.",
                 "Put Run pre-flight checks before it on every path.");
     }
 
@@ -114,7 +114,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.DONE_UNSEEN,
                 end,
-                "A run can come to this end although '%s' has last set '%s' to false."
+                "A run can reach this end although '%s' has last set '%s' to false."
                         .formatted(step.name(), step.order().doneWhen().orElseThrow()),
                 "Lead here only where '%s' is true, or give the end another outcome."
                         .formatted(step.order().doneWhen().orElseThrow()));
@@ -124,7 +124,7 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.ENDLESS_WAIT,
                 task,
-                "A run can come to it although nobody has asked for force. Then nobody may answer it.",
+                "A run can reach it although nobody has asked for force. Then nobody may answer it.",
                 "Let only a choice of the property 'forceful' lead to it.");
     }
 
@@ -132,15 +132,15 @@ final class SafetySentences {
         return diagram.violation(
                 Rule.ENDLESS_WAIT,
                 gateway,
-                "It waits for a run on each of its incoming flows, and a run can come by one of them only.",
-                "Let the flows meet in an exclusive gateway before it.");
+                "It waits for all its incoming flows, but a run can arrive on only one of them.",
+                "Merge the flows in an exclusive gateway before it.");
     }
 
     static Violation outOfOrder(Diagram diagram, FlowNode task, OrderedChoice choice, OrderedChoice earlier) {
         return diagram.violation(
                 Rule.STEP_TOO_EARLY,
                 task,
-                "A run can come to it for '%s' before it was done for '%s'.".formatted(choice.one(), earlier.one()),
+                "A run can reach it for '%s' before it was done for '%s'.".formatted(choice.one(), earlier.one()),
                 "Take them one after the other, in the order %s.".formatted(String.join(", ", choice.all())));
     }
 }

@@ -52,7 +52,7 @@ record UnmetNeed(Contents contents, Located<ServiceTask> step, List<Located<Call
         String after = undoing.map("follow '%s', and "::formatted).orElse("");
         return step.violation(
                 Rule.STEP_TOO_EARLY,
-                "A run can come to '%s' before '%s' has done its work%s.".formatted(label, needed, undone),
+                "A run can reach '%s' before '%s' has done its work%s.".formatted(label, needed, undone),
                 "'%s' must %scome before '%s' on every path.".formatted(needed, after, label));
     }
 
