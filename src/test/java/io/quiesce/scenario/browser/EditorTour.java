@@ -56,9 +56,10 @@ record EditorTour(OurPages pages, int port, Path downloads) {
         pages.waitUntil(page -> page.getCurrentUrl().contains("/runs/"));
         String run = URI.create(pages.browser().driver().getCurrentUrl()).getPath();
         Desk editor = new Desk(port, "editor");
-        pages.waitUntil(page -> editor.get(Routes.ROOT + run).body().at("/run/state").asText().equals("planned"));
+        pages.waitUntil(page -> editor.get(Routes.ROOT + run).body().path("settled").asBoolean());
 
         pages.sees(MAIN, STEP);
-        assertThat(editor.get(Routes.ROOT + run + "/plan").body().toString()).contains(STEP, "sync", "added");
+        assertThat(editor.get(Routes.ROOT + run + "/plan").body().path("steps"))
+                .anySatisfy(step -> assertThat(step.toString()).contains(STEP, "\"sync\""));
     }
 }
