@@ -49,14 +49,14 @@ interface LiveRunCases extends TidyUpRuns {
         assertThat(live("olga", ofANode).at("/run/node").asText()).isEqualTo("ovs-m1");
         assertThat(get("olga", "/runs/" + ofANode).body())
                 .contains("<title>Tidy up, ovs-lab/ovs-m1 · Quiesce</title>", "<dt>Node</dt><dd>ovs-m1</dd>");
-        assertThat(get("olga", "/runs").body()).contains(">ovs-lab/ovs-m1</td>");
+        assertThat(get("olga", "/runs").body()).contains(">ovs-lab/ovs-m1</a></td>");
     }
 
     @Test
     default void namesNoNodeForARunAboutTheWholeCluster() {
         String ofTheCluster = start("because", "ovs-lab");
 
-        assertThat(get("olga", "/runs").body()).contains(">ovs-lab</td>");
+        assertThat(get("olga", "/runs").body()).contains(">ovs-lab</a></td>");
         assertThat(live("olga", ofTheCluster).at("/run/node").asText()).isEmpty();
         assertThat(get("olga", "/runs/" + ofTheCluster).body())
                 .contains("<title>Tidy up, ovs-lab · Quiesce</title>")

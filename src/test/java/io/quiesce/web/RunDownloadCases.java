@@ -173,7 +173,7 @@ interface RunDownloadCases extends TidyUpRuns {
             assertThat(Sha256.of(download.body())).isEqualTo(file.path("sha256").asText());
         });
         assertThat(page)
-                .contains("The files are downloaded from the page of the run")
+                .contains("This record has only the checksums.")
                 .doesNotContain("For an issue tracker");
     }
 
