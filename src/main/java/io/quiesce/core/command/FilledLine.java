@@ -75,11 +75,11 @@ public final class FilledLine {
 
     private Optional<String> fault(LinePlaceholder place) {
         if (place.from() > 0 && "\\$".indexOf(line.charAt(place.from() - 1)) >= 0) {
-            return Optional.of("'%s' stands behind '%s', expected a blank or the beginning of an argument"
+            return Optional.of("'%s' follows '%s', expected a blank or the beginning of an argument"
                     .formatted(place.text(), line.charAt(place.from() - 1)));
         }
         return ShellNesting.unsafeContextAfter(line.substring(0, place.from()))
-                .map(what -> "'%s' stands within %s; write it as a word of its own, it is quoted anyway. If a second"
+                .map(what -> "'%s' is inside %s; write it as a word of its own, it is quoted anyway. If a second"
                                 .formatted(place.text(), what)
                         + " shell needs it, " + AS_ARGUMENT.formatted(place.text()));
     }

@@ -65,7 +65,7 @@ public sealed interface Reading<T> {
         if (result instanceof Exited exited) {
             return exited.out().truncated()
                     ? new NotRead<>(
-                            "the answer is longer than what is kept of it: %d bytes"
+                            "the output exceeds the size limit: %d bytes"
                                     .formatted(exited.out().bytes()),
                             exited)
                     : reader.apply(exited);

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public enum AuditKind {
     PLAN_APPROVED(AuditCategory.DECISIONS, "Approval"),
     DECISION(AuditCategory.DECISIONS, "Decision"),
-    FORCE_REQUESTED(AuditCategory.DECISIONS, "Request for force"),
+    FORCE_REQUESTED(AuditCategory.DECISIONS, "Force request"),
     FORCED(AuditCategory.DECISIONS, "Force"),
     FORCE_REFUSED(AuditCategory.DECISIONS, "Force refused"),
     APPROVAL_IN_ADVANCE(AuditCategory.DECISIONS, "Approval in advance"),

@@ -97,7 +97,7 @@ final class SealFolder {
                         .sorted()
                         .toList()) {
                     signers.add(Signer.parse(Files.readString(file, ISO_8859_1))
-                            .orElseThrow(() -> new IOException(file + " is no line with an ssh-ed25519 key.")));
+                            .orElseThrow(() -> new IOException(file + " does not hold an ssh-ed25519 key.")));
                 }
             }
         }

@@ -135,7 +135,7 @@ final class Sealer {
     private void createKey() throws IOException {
         folder.createKey().ifPresent(key -> {
             log.info("Seals are signed with the new key {} in {}", key.fingerprint(), folder.path());
-            audit.record(AuditEvent.of(AuditKind.SEAL_KEY_ADDED, Starter.QUIESCE, "Made a key for the seal")
+            audit.record(AuditEvent.of(AuditKind.SEAL_KEY_ADDED, Starter.QUIESCE, "Created a signing key")
                     .with("engine", folder.engine())
                     .with("fingerprint", key.fingerprint()));
         });

@@ -69,7 +69,7 @@ final class CommandWords implements SmartLifecycle {
         } catch (RuntimeException e) {
             // rethrowing would silently cancel the scheduled task
             if (!broken) {
-                log.error("The words of commands cannot be read; what hosts answer from now on is not found", e);
+                log.error("Commands cannot be indexed, so the search will not find new output", e);
             }
             broken = true;
         }
@@ -137,7 +137,7 @@ final class CommandWords implements SmartLifecycle {
         reader.shutdown();
         try {
             if (!reader.awaitTermination(10, TimeUnit.SECONDS)) {
-                log.warn("The words of commands are still being read; the next start reads them again");
+                log.warn("Commands are still being indexed; the next start resumes this");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -34,7 +34,7 @@ final class HostChanges {
         if (command.purpose().isPoll()) {
             return poll(jdbc, origin, target, command, number);
         }
-        String text = isStop ? "Ended the processes that the run had left" : text(origin, target, command);
+        String text = isStop ? "Stopped the run's remaining processes" : text(origin, target, command);
         return Optional.of(AuditEvent.of(AuditKind.HOST_CHANGED, origin.person(), text)
                 .withRun(origin.runId())
                 .withCluster(target.cluster())

@@ -113,7 +113,7 @@ public final class SentCommands {
     private static String ending(ResultSet row) throws SQLException {
         String outcome = row.getString("outcome");
         if (outcome == null) {
-            return "how it ended is not known";
+            return "result unknown";
         }
         return outcome.equals("exited")
                 ? "exit code " + row.getInt("exit_code")

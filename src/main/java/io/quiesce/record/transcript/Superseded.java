@@ -6,6 +6,6 @@ public final class Superseded extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Superseded() {
-        super("the piece of work is another engine's by now, so it writes nothing any more");
+        super("another engine has taken over this step, so this one writes nothing more");
     }
 }

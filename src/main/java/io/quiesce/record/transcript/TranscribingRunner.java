@@ -169,6 +169,6 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     private static CommandResult cancellation() {
-        return new NotStarted(Reason.CANCELLED, "the step was ended, or is another engine's, before this was sent");
+        return new NotStarted(Reason.CANCELLED, "the step was cancelled or taken over by another engine");
     }
 }

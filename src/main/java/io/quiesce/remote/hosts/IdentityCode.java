@@ -6,17 +6,17 @@ import java.util.List;
 
 /** The findings about which machine answers at the address of a node. */
 public enum IdentityCode implements FindingCode {
-    NO_ID("The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read."),
-    NO_BOOT_ID("The node has no /proc/sys/kernel/random/boot_id, so its reboot could not be proved."),
+    NO_ID("The node cannot be identified: neither /etc/openvstorage_id nor /etc/machine-id can be read."),
+    NO_BOOT_ID("The node has no /proc/sys/kernel/random/boot_id, so its reboot cannot be verified."),
     ENGINE_HOST("Quiesce itself runs on this node; it would switch itself off."),
-    SAME_MACHINE("These are one and the same machine: each is {machine}.", "machine"),
+    SAME_MACHINE("These nodes are the same machine: each is {machine}.", "machine"),
     NAME_OF_OTHER_NODE(
             "The machine at this address calls itself {name}. The inventory has another node of that name:"
                     + " {node}.",
             "name",
             "node"),
     MACHINE_CHANGED(
-            "Another machine than in the last plan answers at this address: {machine}, and before {before}.",
+            "The machine at this address has changed since the last plan: {machine}, previously {before}.",
             "machine",
             "before"),
     LOCKED_BY_OTHER_RUN("The machine {machine} is also a node of another cluster. {holder}", "machine", "holder");

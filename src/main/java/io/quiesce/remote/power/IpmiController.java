@@ -97,7 +97,7 @@ final class IpmiController implements PowerDriver {
         }
         if (result instanceof TimedOut late) {
             String end = Thread.currentThread().isInterrupted()
-                    ? "the run was told to stop"
+                    ? "the step was cancelled"
                     : "there was no answer within " + late.after().toSeconds() + " s";
             throw PowerRequestFailed.late(
                     late.after(), "ipmitool on %s, which asked %s, was ended: %s".formatted(ipmitool, this, end));
@@ -132,7 +132,7 @@ final class IpmiController implements PowerDriver {
         Output output = exited.err().text().isBlank() ? exited.out() : exited.err();
         String printed = excerpt(output, password);
         if (exited.code() == Ipmitool.NO_PROGRAM) {
-            return PowerRequestFailed.refused("there is no program ipmitool on " + ipmitool);
+            return PowerRequestFailed.refused("ipmitool is not installed on " + ipmitool);
         }
         if (exited.code() == Ipmitool.NO_START) {
             return PowerRequestFailed.refused("ipmitool cannot be started on %s: %s".formatted(ipmitool, printed));
@@ -150,12 +150,12 @@ final class IpmiController implements PowerDriver {
         boolean refusal = took.compareTo(MAX_REFUSAL) < 0;
         String why = String.format(
                 Locale.ROOT,
-                "%s refused the login of '%s' as %s, or is not there; after %.1f s %s is likelier (%s)",
+                "%s refused the login of '%s' as %s, or is unreachable; after %.1f s %s is likelier (%s)",
                 this,
                 control.user(),
                 control.privilege().word(),
                 took.toMillis() / 1000.0,
-                refusal ? "a refused login" : "that it is not there",
+                refusal ? "a refused login" : "an unreachable BMC",
                 printed);
         return refusal ? PowerRequestFailed.loginRefused(why) : PowerRequestFailed.notSent(Reason.UNREACHABLE, why);
     }

@@ -77,7 +77,7 @@ public final class PowerControls {
         if (power instanceof WakeOnLan packet) {
             return unlessOvertaken(new MagicPacket(packet));
         }
-        String why = node.name() + " has no BMC that can be asked: a person has to check it and press its button";
+        String why = node.name() + " has no usable BMC: check the node and press its power button";
         return (request, id, limit) -> PowerRequestFailed.refused(why).result();
     }
 

@@ -35,7 +35,7 @@ final class PowerRequestFailed extends Exception {
     static PowerRequestFailed overtaken() {
         return notSent(
                 Reason.BROKEN,
-                "not sent, since another engine may be at it by now: this one stood still or cannot reach the database");
+                "not sent, since another engine may have taken over: this one stalled or cannot reach the database");
     }
 
     /** The control answered and did nothing, or the server that answered cannot be trusted as the control. */

@@ -48,7 +48,7 @@ public final class PoweredRunner implements CommandRunner {
         }
         PowerDriver driver = controls.control(node.get());
         if (Thread.currentThread().isInterrupted()) {
-            String why = "told to stop before the BMC of " + target + " was asked";
+            String why = "cancelled before the BMC of " + target + " was asked";
             return new NotStarted(Reason.CANCELLED, why);
         }
         return driver.ask(request, command.id(), command.deadline());

@@ -210,7 +210,7 @@ final class RedfishService implements AutoCloseable {
         String location = response.headers().firstValue("Location").orElse("");
         URI target = uri.resolve(uri(location));
         if (location.isEmpty() || !isSameOrigin(uri, target)) {
-            throw PowerRequestFailed.refused("%s answered %d and leads to '%s', where no password is sent"
+            throw PowerRequestFailed.refused("%s answered %d and redirects to '%s', where no password is sent"
                     .formatted(this, response.statusCode(), wire.excerpt(location)));
         }
         return target;
@@ -239,7 +239,7 @@ final class RedfishService implements AutoCloseable {
         if (resource.isObject()) {
             return resource;
         }
-        throw PowerRequestFailed.refused("%s answered %s with something else than a Redfish resource: '%s'"
+        throw PowerRequestFailed.refused("%s answered %s with something other than a Redfish resource: '%s'"
                 .formatted(this, path, wire.excerpt(response.body())));
     }
 

@@ -93,7 +93,7 @@ final class RedfishSystem implements PowerDriver {
             JsonNode reset = service.get(path).path("Actions").path("#ComputerSystem.Reset");
             List<String> allowed = allowedResetTypes(service, reset);
             if (!allowed.isEmpty() && !allowed.contains(type)) {
-                throw PowerRequestFailed.refused("%s does not know the reset '%s' for this system; it allows %s"
+                throw PowerRequestFailed.refused("%s does not support the reset '%s' for this system; it allows %s"
                         .formatted(service, type, service.excerpt(String.join(", ", allowed))));
             }
             return requireBelow(service, path, reset.path("target").asText(""));
@@ -186,7 +186,7 @@ final class RedfishSystem implements PowerDriver {
             default ->
                 throw PowerRequestFailed.refused(
                         value.isMissingNode() || value.isNull()
-                                ? "%s says nothing about the power state of this system".formatted(service)
+                                ? "%s does not report the power state of this system".formatted(service)
                                 : "%s says the power state is '%s', expected On, Off, PoweringOn or PoweringOff"
                                         .formatted(service, service.excerpt(value.asText())));
         };

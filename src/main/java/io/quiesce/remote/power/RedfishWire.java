@@ -66,13 +66,13 @@ final class RedfishWire {
     HttpResponse<String> send(HttpRequest request, Duration atMost) throws PowerRequestFailed {
         if (Thread.currentThread().isInterrupted()) {
             throw PowerRequestFailed.notSent(
-                    Reason.CANCELLED, "%s was not asked: the run was told to stop".formatted(this));
+                    Reason.CANCELLED, "%s was not asked: the step was cancelled".formatted(this));
         }
         Duration wait = timeLeft().compareTo(atMost) < 0 ? timeLeft() : atMost;
         if (wait.isNegative() || wait.isZero()) {
             throw PowerRequestFailed.notSent(
                     Reason.UNREACHABLE,
-                    "%s was not asked to the end within %s".formatted(this, Durations.timeoutText(limit)));
+                    "%s did not complete the request within %s".formatted(this, Durations.timeoutText(limit)));
         }
         CompletableFuture<HttpResponse<String>> response = client.sendAsync(request, head -> new CappedText(MAX_BYTES));
         try {
@@ -84,7 +84,7 @@ final class RedfishWire {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw PowerRequestFailed.late(
-                    wait, "%s was not asked to the end: the run was told to stop".formatted(this));
+                    wait, "%s did not complete the request: the step was cancelled".formatted(this));
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause(), wait);
         } finally {
@@ -113,7 +113,7 @@ final class RedfishWire {
 
     private PowerRequestFailed failure(Throwable failure, Duration wait) {
         if (cause(failure, UnresolvedAddressException.class).isPresent()) {
-            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "the name of %s is not known".formatted(this));
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "the name of %s does not resolve".formatted(this));
         }
         if (failure instanceof HttpConnectTimeoutException) {
             String within = Durations.timeoutText(client.connectTimeout().orElse(wait));
@@ -121,10 +121,10 @@ final class RedfishWire {
                     Reason.UNREACHABLE, "there was no connection to %s within %s".formatted(this, within));
         }
         if (cause(failure, NoRouteToHostException.class).isPresent()) {
-            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "there is no way to %s".formatted(this));
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "there is no route to %s".formatted(this));
         }
         if (failure instanceof ConnectException) {
-            return PowerRequestFailed.notSent(Reason.REFUSED, "%s accepts no connection".formatted(this));
+            return PowerRequestFailed.notSent(Reason.REFUSED, "%s refuses connections".formatted(this));
         }
         Optional<CertificateException> untrusted = cause(failure, CertificateException.class);
         if (untrusted.isPresent()) {

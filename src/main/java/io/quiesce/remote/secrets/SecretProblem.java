@@ -73,12 +73,12 @@ public record SecretProblem(String cluster, List<String> nodes, String name, Sec
     /** Says what is missing, why, and what follows. */
     public String text() {
         if (nodes.isEmpty()) {
-            return "The secret %s of %s cannot be had: %s. A plan that needs it is blocked."
+            return "The secret %s of %s is unavailable: %s. A plan that needs it is blocked."
                     .formatted(name, cluster, cause.why());
         }
         String named = String.join(", ", nodes.subList(0, Math.min(nodes.size(), MAX_NAMED)))
                 + (nodes.size() > MAX_NAMED ? " and %d more".formatted(nodes.size() - MAX_NAMED) : "");
-        return "The BMC password of %s in %s cannot be had: %s. A person has to switch the power there."
+        return "The BMC password of %s in %s is unavailable: %s. Its power must be switched by hand."
                 .formatted(named, cluster, cause.why());
     }
 }

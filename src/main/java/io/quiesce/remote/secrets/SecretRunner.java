@@ -66,7 +66,7 @@ public final class SecretRunner implements CommandRunner {
             try {
                 values.put(name, fetch(SecretFetcher.source(sources, name)));
             } catch (SecretUnavailable e) {
-                String why = "the secret %s cannot be had: %s".formatted(name, e.why());
+                String why = "the secret %s is unavailable: %s".formatted(name, e.why());
                 if (e.fault() == Fault.INTERRUPTED) {
                     return new NotStarted(Reason.CANCELLED, why);
                 }

@@ -46,10 +46,10 @@ record ActLaunch(Command command, boolean sudo) {
     CommandResult result(LaunchReply status, ExecReply reply) {
         if (status instanceof LaunchReply.LaunchRefused refused) {
             return new NotStarted(
-                    Reason.BROKEN, "%s cannot keep the command: %s".formatted(reply.endpoint(), refused.why()));
+                    Reason.BROKEN, "%s cannot store the command: %s".formatted(reply.endpoint(), refused.why()));
         }
         if (status instanceof LaunchReply.ActAbsent) {
-            return new NotStarted(Reason.NO_SECRET, command.secrets().missing().orElse("a secret cannot be had"));
+            return new NotStarted(Reason.NO_SECRET, command.secrets().missing().orElse("a secret is unavailable"));
         }
         boolean startIsSuccess = command.kind() == Command.Kind.LAST_ACT || command.kind() == Command.Kind.LONG_ACT;
         if (status instanceof LaunchReply.ActRemovedItself
@@ -57,7 +57,7 @@ record ActLaunch(Command command, boolean sudo) {
             return new Exited(0, Output.EMPTY, Output.EMPTY);
         }
         if (reply.ending() instanceof ExecEnding.ChannelBroken broken) {
-            return unknownEffect(reply, "the line broke %s (%s)".formatted(momentOfBreak(status), broken.why()));
+            return unknownEffect(reply, "the connection was lost %s (%s)".formatted(momentOfBreak(status), broken.why()));
         }
         if (reply.isRunning() || status instanceof LaunchReply.ActLaunched) {
             return stillRunning(reply);
@@ -95,7 +95,7 @@ record ActLaunch(Command command, boolean sudo) {
     private static String momentOfBreak(LaunchReply status) {
         return status instanceof LaunchReply.Silent
                 ? "after the command was sent, before the node confirmed its start"
-                : "after the command was started; it goes on";
+                : "after the command was started; it keeps running";
     }
 
     private static ConnectionLost unknownEffect(ExecReply reply, String why) {

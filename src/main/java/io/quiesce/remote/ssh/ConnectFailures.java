@@ -55,7 +55,7 @@ final class ConnectFailures {
             return new NotConnected(refusal, hostKey.unknown(endpoint.isJumpHost()), e);
         }
         if (e instanceof LoginRefused) {
-            String why = "%s did not let '%s' in: %s".formatted(endpoint, endpoint.user(), message(e));
+            String why = "%s refused the login of '%s': %s".formatted(endpoint, endpoint.user(), message(e));
             return new NotConnected(Reason.LOGIN_REFUSED, why, e);
         }
         throwIfInterrupt(e);
@@ -73,12 +73,12 @@ final class ConnectFailures {
         String what =
                 switch (reason) {
                     case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
-                    case LOGIN_REFUSED -> "%s did not let '" + endpoint.user().replace("%", "%%") + "' in";
+                    case LOGIN_REFUSED -> "%s refused the login of '" + endpoint.user().replace("%", "%%") + "'";
                     case THROTTLED ->
-                        "%s is running, but its sshd turns Quiesce away because of PerSourcePenalties or MaxStartups";
+                        "%s is running, but its sshd rejects Quiesce because of PerSourcePenalties or MaxStartups";
                     case UNREACHABLE -> "%s cannot be reached";
-                    case SILENT -> "%s accepts connections and then says nothing";
-                    case NO_WAY -> "%s cannot be asked, for its name is not known here";
+                    case SILENT -> "%s accepts connections but does not respond";
+                    case NO_WAY -> "%s cannot be contacted: its name does not resolve";
                     default -> "the connection to %s broke before the login was complete";
                 };
         return new NotConnected(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);

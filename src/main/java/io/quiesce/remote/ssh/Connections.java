@@ -63,7 +63,7 @@ final class Connections implements AutoCloseable {
             Exec.giveBack(pool, session, background);
             throw new NotConnected(
                     Reason.BROKEN,
-                    "%s: not sent, since another engine may be at it by now: this one stood still or cannot reach the database"
+                    "%s: not sent, since another engine may have taken over: this one stalled or cannot reach the database"
                             .formatted(endpoint),
                     null);
         }

@@ -210,7 +210,7 @@ final class Connector {
             return new HostKeyCheck(
                     endpoint.toString(), endpoint.host(), endpoint.port(), endpoint.options(), knownHosts);
         } catch (IOException e) {
-            String why = "the host key of %s cannot be checked, for %s; nothing was sent"
+            String why = "the host key of %s cannot be checked, because %s; nothing was sent"
                     .formatted(endpoint, e.getMessage());
             throw new NotConnected(Reason.HOST_KEY_UNKNOWN, why, e);
         }

@@ -144,7 +144,7 @@ final class EndpointPool {
         } else if (pooled.retire()) {
             drop(pooled);
             if (!pooled.isProven()) {
-                throw broken("it lets nobody run a command: see MaxSessions in its sshd_config", e);
+                throw broken("it allows no sessions: see MaxSessions in its sshd_config", e);
             }
         }
     }
@@ -173,7 +173,7 @@ final class EndpointPool {
             opened = true;
             return tunnel;
         } catch (OpenFailException e) {
-            String why = "%s does not get through to %s:%d: %s".formatted(endpoint, host, port, e.getMessage());
+            String why = "%s cannot connect to %s:%d: %s".formatted(endpoint, host, port, e.getMessage());
             throw new NotConnected(reasonOfTarget(e), why, e);
         } catch (IOException e) {
             ConnectFailures.throwIfInterrupt(e);
@@ -194,7 +194,7 @@ final class EndpointPool {
             if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
                 throw e;
             }
-            String why = "%s:%d cannot be asked, for there is no way through %s: %s"
+            String why = "%s:%d cannot be contacted through the jump host %s: %s"
                     .formatted(host, port, endpoint, e.getMessage());
             throw new NotConnected(Reason.NO_WAY, why, e);
         }

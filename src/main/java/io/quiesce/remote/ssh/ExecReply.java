@@ -60,7 +60,7 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
         }
         String why = ending instanceof ExecEnding.ChannelBroken broken ? broken.why() : "it still runs";
         return new ConnectionLost(
-                "%s: the line broke after the command was sent (%s)".formatted(endpoint, why), out(), err());
+                "%s: the connection was lost after the command was sent (%s)".formatted(endpoint, why), out(), err());
     }
 
     /** Returns a refusal if a login shell, a forced command or sudo answered in place of the command. */
@@ -94,7 +94,7 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
     }
 
     private static String lastLine(String text) {
-        return text.isEmpty() ? "it said nothing" : text.substring(text.lastIndexOf('\n') + 1);
+        return text.isEmpty() ? "no output" : text.substring(text.lastIndexOf('\n') + 1);
     }
 
     private static Output output(@Nullable StreamTally tally) {

@@ -191,7 +191,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
                 removal.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
             }
         } catch (TimeoutException | ExecutionException e) {
-            log.debug("not everything that was to be forgotten is removed: {}", e.toString());
+            log.debug("some job directories were not removed: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -322,7 +322,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     private static NotStarted cancelled(Endpoint endpoint) {
         Thread.currentThread().interrupt();
-        return new NotStarted(Reason.CANCELLED, "%s: told to stop before the command was sent".formatted(endpoint));
+        return new NotStarted(Reason.CANCELLED, "%s: cancelled before the command was sent".formatted(endpoint));
     }
 
     /**

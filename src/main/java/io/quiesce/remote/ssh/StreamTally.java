@@ -57,7 +57,7 @@ final class StreamTally implements Runnable {
             end(e);
         } catch (RuntimeException | Error e) {
             // otherwise the caller would wait until the deadline for a reader thread that has died
-            end(new IOException("Quiesce could not read on: " + e, e));
+            end(new IOException("Quiesce could not read the remaining output: " + e, e));
             throw e;
         } finally {
             changed.run();

@@ -38,7 +38,7 @@ class ReadingTest {
 
         assertThat(reading)
                 .isEqualTo(new NotRead<String>(
-                        "the answer is longer than what is kept of it: 10737418240 bytes", flooded));
+                        "the output exceeds the size limit: 10737418240 bytes", flooded));
     }
 
     @Test

@@ -103,15 +103,15 @@ class IpmiControllerTest {
                             .isEqualTo(new PowerState.PowerUnknown(it.err().text(), true));
                     assertThat(it.err().text())
                             .isEqualTo(
-                                    "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after"
+                                    "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable; after"
                                             + " 0.1 s a refused login is likelier"
                                             + " (Error: Unable to establish IPMI v2 / RMCP+ session)");
                 });
         assertThat(ask(request, exited("ipmi-no-bmc"), Duration.ofMillis(20_169)))
                 .isEqualTo(new NotStarted(
                         Reason.UNREACHABLE,
-                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after 20.2 s that it"
-                                + " is not there is likelier (Error: Unable to establish IPMI v2 / RMCP+ session)"));
+                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable; after 20.2 s an"
+ + " unreachable BMC is likelier (Error: Unable to establish IPMI v2 / RMCP+ session)"));
     }
 
     @ParameterizedTest
@@ -167,8 +167,8 @@ class IpmiControllerTest {
                             .isEqualTo("ipmitool on the host mgmt, which asked the BMC at 10.1.1.1, was ended:"
                                     + " there was no answer within 60 s");
                 });
-        assertThat(ask(PowerRequest.ON, new ConnectionLost("the line broke", printed, printed)))
-                .isEqualTo(new ConnectionLost("the line broke", Output.EMPTY, Output.EMPTY));
+        assertThat(ask(PowerRequest.ON, new ConnectionLost("the connection was lost", printed, printed)))
+                .isEqualTo(new ConnectionLost("the connection was lost", Output.EMPTY, Output.EMPTY));
     }
 
     @Test

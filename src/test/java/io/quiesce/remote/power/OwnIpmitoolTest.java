@@ -84,7 +84,7 @@ class OwnIpmitoolTest {
     void aWrongPasswordIsARefusal() {
         assertThat(whyRefused(new Power(runner("wr0ng")).on(N1)))
                 .contains(
-                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there", "likelier")
+                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable", "likelier")
                 .doesNotContain("wr0ng");
     }
 
@@ -119,7 +119,7 @@ class OwnIpmitoolTest {
 
         assertThat(result.get())
                 .isInstanceOfSatisfying(
-                        TimedOut.class, it -> assertThat(it.err().text()).contains("told to stop"));
+                        TimedOut.class, it -> assertThat(it.err().text()).contains("cancelled"));
         assertThat(flag.get()).isTrue();
         await().atMost(20, SECONDS).until(() -> !isAlive("self"));
     }
@@ -144,9 +144,9 @@ class OwnIpmitoolTest {
         Power without = new Power(runner("s3cret", folder.resolve("nowhere")));
 
         assertThat(without.on(N1))
-                .isEqualTo(new SwitchRefused("there is no program ipmitool on the host that runs Quiesce"));
+                .isEqualTo(new SwitchRefused("ipmitool is not installed on the host that runs Quiesce"));
         assertThat(without.read(N1))
-                .isEqualTo(new PowerUnknown("there is no program ipmitool on the host that runs Quiesce"));
+                .isEqualTo(new PowerUnknown("ipmitool is not installed on the host that runs Quiesce"));
     }
 
     @Test

@@ -92,7 +92,7 @@ class PowerControlsTest {
     void aSystemThatDoesNotSayIsNotOff(String json) {
         controller.answers(SYSTEMS + "/1", json);
 
-        assertThat(whyUnknown(read("1"))).contains("says nothing about the power state");
+        assertThat(whyUnknown(read("1"))).contains("does not report the power state");
     }
 
     @Test
@@ -242,7 +242,7 @@ class PowerControlsTest {
     void quotesABodyThatIsNotARedfishResource(String body) {
         controller.answers(SYSTEMS + "/1", body);
 
-        assertThat(whyUnknown(read("1"))).contains("something else than a Redfish resource", body.replace("\n", " "));
+        assertThat(whyUnknown(read("1"))).contains("something other than a Redfish resource", body.replace("\n", " "));
     }
 
     @Test
@@ -303,7 +303,7 @@ class PowerControlsTest {
         Files.writeString(folder.resolve("pw"), "s3cret");
 
         assertThat(whyUnknown(reading(redfish("1", closed)).get()))
-                .contains("accepts no connection", closed.toString());
+                .contains("refuses connections", closed.toString());
     }
 
     @Test
@@ -312,7 +312,7 @@ class PowerControlsTest {
 
         assertThat(whyUnknown(
                         reading(redfish("1", URI.create("https://bmc.invalid"))).get()))
-                .contains("name of the BMC at https://bmc.invalid is not known");
+                .contains("name of the BMC at https://bmc.invalid does not resolve");
     }
 
     @Test
@@ -324,7 +324,7 @@ class PowerControlsTest {
         PowerState state = reading(redfish("1")).get();
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(whyUnknown(state)).contains("told to stop");
+        assertThat(whyUnknown(state)).contains("cancelled");
     }
 
     @Test

@@ -79,9 +79,9 @@ final class PoweredRunnerTest extends CommandRunnerContract {
                 List.of(Optional.<PowerControl>empty(), Optional.<PowerControl>of(new PowerControl.PowerButton()))) {
             Power verbs = new Power(with(power));
 
-            assertThat(whyRefused(verbs.on(N1))).contains("n1", "a person");
+            assertThat(whyRefused(verbs.on(N1))).contains("n1", "press its power button");
             assertThat(verbs.forceOff(N1)).isInstanceOf(SwitchRefused.class);
-            assertThat(whyUnknown(verbs.read(N1))).contains("n1", "a person");
+            assertThat(whyUnknown(verbs.read(N1))).contains("n1", "press its power button");
         }
     }
 

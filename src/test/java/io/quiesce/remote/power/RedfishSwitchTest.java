@@ -302,7 +302,7 @@ class RedfishSwitchTest {
 
         assertThat(result.get())
                 .isInstanceOfSatisfying(
-                        TimedOut.class, it -> assertThat(it.err().text()).contains("told to stop"));
+                        TimedOut.class, it -> assertThat(it.err().text()).contains("cancelled"));
         assertThat(flag.get()).isTrue();
         assertThat(controller.sessions).as("the session is closed all the same").isEmpty();
     }

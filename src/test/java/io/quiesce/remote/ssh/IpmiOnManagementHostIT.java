@@ -85,7 +85,7 @@ class IpmiOnManagementHostIT {
     void aWrongPasswordIsARefusal() {
         assertThat(new Power(runner("wr0ng", management.port())).on(N1))
                 .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
-                        .contains("the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
+                        .contains("the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class IpmiOnManagementHostIT {
 
         assertThat(new Power(runner("s3cret", management.port())).read(N1))
                 .isEqualTo(
-                        new PowerState.PowerUnknown("there is no program ipmitool on the management host 127.0.0.1"));
+                        new PowerState.PowerUnknown("ipmitool is not installed on the management host 127.0.0.1"));
     }
 
     @Test

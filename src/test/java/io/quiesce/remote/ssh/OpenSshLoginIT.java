@@ -127,7 +127,7 @@ class OpenSshLoginIT extends InventoryFolder {
         assertRefused(
                 run(config),
                 Reason.LOGIN_REFUSED,
-                "did not let 'dash' in",
+                "refused the login of 'dash'",
                 "missing is unreadable: no such file",
                 wrong + " was refused",
                 right + " was refused");

@@ -315,7 +315,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
             assertThat(result).isInstanceOfSatisfying(NotStarted.class, refused -> {
                 assertThat(refused.reason()).isEqualTo(Reason.BROKEN);
-                assertThat(refused.why()).contains("another engine may be at it");
+                assertThat(refused.why()).contains("another engine may have taken over");
             });
             // reads and stop requests are never held back
             assertThat(stale.run(NODE, Command.read(newId(), "test -e done", PATIENT)))
@@ -580,7 +580,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
             assertThat(readOn("behind" + port, "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
                 assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
-                assertThat(not.why()).contains("no way through", "jump host", String.valueOf(port));
+                assertThat(not.why()).contains("through the jump host", "jump host", String.valueOf(port));
             });
         }
     }
@@ -612,7 +612,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 CommandResult result = hasty.run(SshServerFixture.target(node), Command.read(newId(), "true", PATIENT));
 
                 assertThat(NodePresence.of(result)).as(node).isEqualTo(NodePresence.UNKNOWN);
-                assertThat(Reading.endingText(result)).as(node).contains("accepts connections and then says nothing");
+                assertThat(Reading.endingText(result)).as(node).contains("accepts connections but does not respond");
             }
         }
     }
@@ -625,7 +625,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                         new JumpHost("ops", "nobody.invalid", 22), like, Command.read(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
                     assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
-                    assertThat(not.why()).contains("its name is not known", "nobody.invalid");
+                    assertThat(not.why()).contains("its name does not resolve", "nobody.invalid");
                 });
     }
 

@@ -74,7 +74,7 @@ class SecretsIT {
         writeRunbook();
         Forked first = engine();
         int port = first.awaitPort();
-        assertThat(first.output()).contains("The BMC password of db-2 in hosts-lab cannot be had");
+        assertThat(first.output()).contains("The BMC password of db-2 in hosts-lab is unavailable");
         await().atMost(PATIENCE).until(() -> new Desk(port, "admin")
                 .get("/engine-rest/process-definition/key/" + RUNBOOK)
                 .ok());

@@ -103,7 +103,7 @@ class BareIT extends VxScenarioIT {
         clock.putForward(Duration.ofSeconds(30));
 
         assertEnd(leave, "End_NodeHasLeftCleanly");
-        assertThat(notes(leave)).contains("vb-2 has left cleanly: it says so itself, and so does vb-1");
+        assertThat(notes(leave)).contains("vb-2 has left cleanly: confirmed by the node and by vb-1");
         assertAskedOnce("vb-2");
         assertThat(happened("unmounted")).containsExactly("/data_nightly", "/data");
         assertThat(hosts.effects("forced unmount")).isEmpty();

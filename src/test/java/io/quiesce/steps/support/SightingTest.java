@@ -94,13 +94,13 @@ class SightingTest {
 
     @Test
     void aMuteNodeWithAnOpenPortIsOffOnlyByItsPowerControl() {
-        CommandResult hangs = new NotStarted(Reason.SILENT, "n1 accepts connections and then says nothing");
+        CommandResult hangs = new NotStarted(Reason.SILENT, "n1 accepts connections but does not respond");
 
         assertThat(seen(hangs).presence()).isEqualTo(NodePresence.UNKNOWN);
         assertThat(seen(hangs).isOutOfReach()).isFalse();
         assertThat(seen(hangs).notDown(FIVE_MINUTES))
                 .startsWith("its state is unknown")
-                .endsWith("n1 accepts connections and then says nothing");
+                .endsWith("n1 accepts connections but does not respond");
         assertThat(seen(hangs, new Off()).isProvedOff()).isTrue();
         assertThat(seen(hangs, new On()).silence())
                 .isEqualTo("it accepts connections without responding, but it is powered on");

@@ -54,7 +54,7 @@ public final class AuditExport implements SealedFiles, Closeable {
         }
         return chain.with(unpackedOtherwise(zip).stream()
                 .map(subject -> new SealFault(
-                        SealFault.Kind.CHANGED, subject, "It unpacks otherwise than the index of the archive says."))
+                        SealFault.Kind.CHANGED, subject, "Its content does not match the archive's index."))
                 .toList());
     }
 

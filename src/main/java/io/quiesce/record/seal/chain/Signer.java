@@ -63,7 +63,7 @@ public record Signer(String key) {
                     line.startsWith(ALLOWED) ? parse(line.substring(ALLOWED.length())) : Optional.empty();
             if (signer.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "line %d has another form than: %s%s KEY".formatted(i + 1, ALLOWED, TYPE));
+                        "line %d does not match the format: %s%s KEY".formatted(i + 1, ALLOWED, TYPE));
             }
             signers.add(signer.get());
         }

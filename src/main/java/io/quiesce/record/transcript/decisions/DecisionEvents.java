@@ -140,9 +140,9 @@ public final class DecisionEvents {
             case "abort" -> row.event(AuditKind.RUN_ABORTED, "Aborted the run");
             case "pause" -> row.event(AuditKind.DECISION, "Asked for a pause");
             case "resume" -> row.event(AuditKind.DECISION, "Withdrew the request for a pause");
-            case "requeue" -> row.event(AuditKind.DECISION, "Put a skipped turn back into the series");
+            case "requeue" -> row.event(AuditKind.DECISION, "Queued a skipped part of the series again");
             case Decision.SKIP ->
-                row.event(AuditKind.DECISION, "Skipped a turn of the series").asForced();
+                row.event(AuditKind.DECISION, "Skipped a part of the series").asForced();
             default -> row.event(AuditKind.DECISION, "Chose '%s'".formatted(row.choice()));
         };
     }

@@ -81,7 +81,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
             if (flaw.isEmpty()) {
                 return true;
             }
-            shown += " in a certificate that does not count (%s)".formatted(flaw.get());
+            shown += " in an invalid certificate (%s)".formatted(flaw.get());
         }
         if (verdict instanceof HostKeyVerdict.KeyChanged other) {
             return changed(

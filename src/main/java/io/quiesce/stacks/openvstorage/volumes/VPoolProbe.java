@@ -195,11 +195,11 @@ public final class VPoolProbe {
         Section listing = sections.get(WHAT, "left");
         if (NodeProbe.mount(mount) != MountStatus.MOUNTED) {
             return new NotRead<>(
-                    "the vPool is not mounted, so what lies on it cannot be seen: " + message(mount), exited);
+                    "the vPool is not mounted, so its files cannot be listed: " + message(mount), exited);
         }
         return listing.ok()
                 ? new Read<>(paths(listing))
-                : new NotRead<>("whether the files are gone could not be seen: " + message(listing), exited);
+                : new NotRead<>("the removal of the files could not be verified: " + message(listing), exited);
     }
 
     private static String message(Section section) {

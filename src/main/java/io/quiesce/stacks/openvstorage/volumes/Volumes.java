@@ -142,7 +142,7 @@ public final class Volumes {
         return run(
                 target,
                 act("restart", pools, Map.of("except", new TreeSet<>(except)))
-                        .describedAs("Restart the volumes that do not run"));
+                        .describedAs("Restart the stopped volumes"));
     }
 
     private static String checked(String value, Pattern form) {
@@ -190,7 +190,7 @@ public final class Volumes {
 
     static Reading<VolumeReport> parse(Exited exited) {
         if (exited.code() == 127) {
-            return new NotRead<>("python2.7 is not on the node, and the volumedriver's client needs it", exited);
+            return new NotRead<>("python2.7 is not installed, and the volumedriver's client needs it", exited);
         }
         if (exited.code() == 137) {
             return new NotRead<>("the volumedriver did not answer within " + MAX_TIMEOUT.toSeconds() + " s", exited);

@@ -113,7 +113,7 @@ public final class LeaveProof {
     private LeaveVerdict ofNodeThatIsOut(Member view) {
         Optional<String> leaving = leavingClause();
         if (leaving.isPresent()) {
-            return new NotLeft("The node is leaving just now: " + leaving.get());
+            return new NotLeft("The node is still leaving: " + leaving.get());
         }
         Optional<String> counting = countingClause();
         if (counting.isPresent()) {

@@ -11,10 +11,10 @@ final class LeaveProofSentences {
 
     static final String SAYS_OUT = "The node says that it is out of the cluster";
     static final String CONFIGD_DISABLED =
-            "vxconfigd is disabled on the node: what it has left of the cluster cannot be seen";
+            "vxconfigd is disabled on the node: its cluster state cannot be read";
     static final String CLUSTER_STILL_ACTIVE =
             "nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active";
-    static final String NO_PORTS = "The node shows no port of GAB, though VCS runs on it";
+    static final String NO_PORTS = "The node shows no GAB port, though VCS runs on it";
 
     private LeaveProofSentences() {}
 
@@ -24,15 +24,15 @@ final class LeaveProofSentences {
     }
 
     static String notAtRest(String reconfiguration) {
-        return "The node is out of a cluster that is not at rest: %s".formatted(reconfiguration);
+        return "The node has left, but the cluster is still reconfiguring: %s".formatted(reconfiguration);
     }
 
     static String survivorsDisagree(String views) {
-        return "The survivors disagree about who is a member: %s".formatted(views);
+        return "The remaining members disagree about who is a member: %s".formatted(views);
     }
 
     static String portsOpen(Collection<String> ports) {
-        return "ports of GAB are still open for it: %s".formatted(String.join("; ", ports));
+        return "GAB ports are still open for it: %s".formatted(String.join("; ", ports));
     }
 
     static String cvmStillRuns(Collection<String> witnesses) {
@@ -40,7 +40,7 @@ final class LeaveProofSentences {
     }
 
     static String goneForSurvivors(String ownView, Witnesses survivors) {
-        return ownView + "; its survivors say that it is gone: " + survivors.names();
+        return ownView + "; these members report that it has left: " + survivors.names();
     }
 
     static String recoveryBegan(Map<String, String> stateByVolume) {

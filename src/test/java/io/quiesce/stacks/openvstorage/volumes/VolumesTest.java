@@ -582,7 +582,7 @@ class VolumesTest {
     void saysThatPythonIsMissing() {
         host.without("/bin/python2.7");
 
-        assertThat(whyNotRead(volumes.list(N1, List.of(VP1)))).contains("python2.7 is not on the node");
+        assertThat(whyNotRead(volumes.list(N1, List.of(VP1)))).contains("python2.7 is not installed");
     }
 
     @Test

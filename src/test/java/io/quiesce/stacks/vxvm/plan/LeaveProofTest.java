@@ -166,7 +166,7 @@ class LeaveProofTest {
             cvm.left("vx2").silent.add("vx2");
 
             assertLeftUncleanly("The node does not answer: nothing was sent: no route;"
-                    + " its survivors say that it is gone: vx1, vx3, vx4");
+                    + " these members report that it has left: vx1, vx3, vx4");
         }
     }
 
@@ -197,7 +197,7 @@ class LeaveProofTest {
             cvm.node("vx3").leavers = Set.of(1);
             cvm.node("vx4").leavers = Set.of(1);
 
-            assertNotLeft("The node is leaving just now: vx3, vx4 still see it leaving");
+            assertNotLeft("The node is still leaving: vx3, vx4 still see it leaving");
         }
 
         @Test
@@ -212,7 +212,7 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx2").ports.put("v", Set.of(LLT_OF_VX2));
             cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2));
 
-            assertNotLeft("The node is out of the cluster, but ports of GAB are still open for it: v, w on the node");
+            assertNotLeft("The node is out of the cluster, but GAB ports are still open for it: v, w on the node");
         }
 
         /** VCS learns of the leave a moment later, so the step probes again. */
@@ -231,7 +231,7 @@ class LeaveProofTest {
         void whilePortsOfASurvivorNameIt() {
             cvm.left("vx2").node("vx3").ports.put("w", Set.of(1, 2, 3, 4));
 
-            assertNotLeft("The node is out of the cluster, but ports of GAB are still open for it: w on vx3");
+            assertNotLeft("The node is out of the cluster, but GAB ports are still open for it: w on vx3");
         }
     }
 
@@ -300,7 +300,7 @@ class LeaveProofTest {
                     .filter(node -> !node.name.equals("vx2"))
                     .forEach(node -> cvm.forget(node, "vx2"));
 
-            assertUnproven("The node says that it is a member; its survivors say that it is gone: vx1, vx3, vx4");
+            assertUnproven("The node says that it is a member; these members report that it has left: vx1, vx3, vx4");
         }
 
         @Test
@@ -308,7 +308,7 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx3").members = Set.of(0, 1, 2, 3);
 
             assertUnproven(
-                    "The survivors disagree about who is a member: vx3 counts a member that its node map does not"
+                    "The remaining members disagree about who is a member: vx3 counts a member that its node map does not"
                             + " list as joined (CVM id 1)");
         }
 
@@ -318,7 +318,7 @@ class LeaveProofTest {
             cvm.forget(cvm.node("vx1"), "vx4");
 
             assertUnproven(
-                    "The survivors disagree about who is a member: vx1 counts vx1.lab, vx3.lab; vx3 counts vx1.lab,"
+                    "The remaining members disagree about who is a member: vx1 counts vx1.lab, vx3.lab; vx3 counts vx1.lab,"
                             + " vx3.lab, vx4.lab; vx4 counts vx1.lab, vx3.lab, vx4.lab");
         }
 
@@ -327,7 +327,7 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx1").switching = true;
 
             assertUnproven(
-                    "The node is out of a cluster that is not at rest: vx1 says that the master role is being transferred");
+                    "The node has left, but the cluster is still reconfiguring: vx1 says that the master role is being transferred");
         }
 
         @Test
@@ -351,7 +351,7 @@ class LeaveProofTest {
         void whenVxconfigdOfTheNodeCanSayNothing() {
             cvm.left("vx2").node("vx2").configdIsDisabled();
 
-            assertUnproven("vxconfigd is disabled on the node: what it has left of the cluster cannot be seen");
+            assertUnproven("vxconfigd is disabled on the node: its cluster state cannot be read");
         }
 
         @Test
@@ -373,7 +373,7 @@ class LeaveProofTest {
         void whenTheNodeShowsNoPortAtAllUnderVcs() {
             cvm.left("vx2").node("vx2").ports.clear();
 
-            assertUnproven("The node shows no port of GAB, though VCS runs on it");
+            assertUnproven("The node shows no GAB port, though VCS runs on it");
         }
     }
 

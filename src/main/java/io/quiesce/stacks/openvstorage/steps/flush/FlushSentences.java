@@ -28,7 +28,7 @@ final class FlushSentences {
 
     static Failure silentNodes(String step, Map<Target, String> reasons) {
         return Failures.onNodes(
-                NO_ANSWER, step, reasons, "The volumes that only these nodes own are not flushed, whatever they hold.");
+                NO_ANSWER, step, reasons, "The volumes on these nodes are not flushed.");
     }
 
     static Failure silentPools(String step, Set<String> vpools) {
@@ -36,16 +36,16 @@ final class FlushSentences {
                         VPOOL_NOT_LISTED, step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
                 .withObjects(List.copyOf(vpools))
                 .skippedBy(
-                        "The flush goes on with the other vPools. Then two people must agree to leave these vPools unflushed.");
+                        "The flush continues with the other vPools. Then two people must agree to leave these vPools unflushed.");
     }
 
     static Failure stuck(String step, FlushAnswers answers, List<Volume> volumes) {
-        String text = "%s cannot be flushed as things stand: %s."
+        String text = "%s cannot be flushed: %s."
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
         return Failure.of(VOLUMES_STUCK, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy(
-                        "The flush goes on with the other volumes. What was written to these last stays on the node that owned them. "
+                        "The flush continues with the other volumes. Recent writes to the skipped volumes stay on their node. "
                                 + "If that node still answers, two people must agree before it goes down.");
     }
 
@@ -84,8 +84,8 @@ final class FlushSentences {
                 .filter(volume -> sample.holders().containsKey(volume.key()))
                 .count();
         return left == 0
-                ? "All volumes of the nodes that answer are in the backend."
-                : "The nodes that answer go on with their flush: %s %s not in the backend yet."
+                ? "All volumes on the reachable nodes are flushed."
+                : "The flush continues on the reachable nodes: %s %s not in the backend yet."
                         .formatted(Naming.counted(left, "volume"), Naming.verb(left, "is", "are"));
     }
 
@@ -108,7 +108,7 @@ final class FlushSentences {
         return Failure.of(
                         FLUSH_UNFINISHED,
                         step,
-                        "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
-                .skippedBy("This leaves no volume out: the run goes on waiting for the flush.");
+                        "Some unflushed volumes were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
+                .skippedBy("No volume is skipped: the run keeps waiting for the flush.");
     }
 }

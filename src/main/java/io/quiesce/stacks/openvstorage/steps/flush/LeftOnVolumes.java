@@ -105,7 +105,7 @@ public final class LeftOnVolumes {
         Optional<Cluster> cluster = context.findCluster();
         if (cluster.isEmpty()) {
             places.forEach(place -> left.add(
-                    "%s: files of a probe may be left: the inventory has no cluster %s".formatted(place, clusterName)));
+                    "%s: test files may be left: the inventory has no cluster %s".formatted(place, clusterName)));
             return;
         }
         List<String> notGone = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class LeftOnVolumes {
         }
         healthRecords.change(runId, record -> record.withProbed(notGone));
         if (notGone.isEmpty()) {
-            done.add("no file of a probe is left on a vPool");
+            done.add("no test file is left on a vPool");
         }
     }
 
@@ -129,17 +129,17 @@ public final class LeftOnVolumes {
                 .filter(pool -> pool.name().equals(name))
                 .findFirst();
         if (vpool.isEmpty()) {
-            return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
+            return Optional.of(place + ": test files may be left: the inventory has no vPool " + name);
         }
         VPoolProbe probe = new VPoolProbe(context.runner());
         String mark = LeftoverNames.runMark(context.runId());
         Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
         if (reading instanceof Reading.NotRead<?> failed) {
-            return Optional.of(place + ": files of a probe may be left: " + failed.why());
+            return Optional.of(place + ": test files may be left: " + failed.why());
         }
         List<String> files = reading.orElseThrow();
         return files.isEmpty()
                 ? Optional.empty()
-                : Optional.of(target.node() + ": files of a probe are left: " + String.join(", ", files));
+                : Optional.of(target.node() + ": test files are left: " + String.join(", ", files));
     }
 }

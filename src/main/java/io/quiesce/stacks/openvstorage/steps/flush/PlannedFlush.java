@@ -106,7 +106,7 @@ public final class PlannedFlush {
         ofSilentNodes(plan, sample).forEach((volume, node) -> {
             if (!leftOut.contains(node) && !leftOut.contains(volume)) {
                 unknown.put(
-                        volume, row(plan, volume, node, "not known: its node does not answer", OptionalLong.empty()));
+                        volume, row(plan, volume, node, "unknown: node not responding", OptionalLong.empty()));
             }
         });
         List<DrainRow> rows = new ArrayList<>();

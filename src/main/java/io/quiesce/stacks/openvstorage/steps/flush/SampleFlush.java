@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Continue flush",
         text = "Counts the volumes whose snapshot is not in the backend yet. A volume whose earlier "
-                + "snapshot was still on its way gets its own as soon as that one has arrived.",
+                + "snapshot was still uploading gets its own as soon as that one has arrived.",
         parts = Drains.class,
         destructive = true,
         plan = true,

@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class HandOverMaster implements Step {
 
-    private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
+    private static final String SKIPPING = "The node leaves as master, and the remaining members elect a new one.";
 
     private final NodeRounds rounds;
 

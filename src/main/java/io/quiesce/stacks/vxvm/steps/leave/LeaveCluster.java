@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
         version = 2,
         text = "The step checks a last time whether anything stands in the way of the leave. Then it"
                 + " asks the node to leave. The node acts on this request only once, even if the "
-                + "connection is lost. From the request on there is no way back. The step waits until "
+                + "connection is lost. The request cannot be undone. The step waits until "
                 + "the node is out, however long that takes.",
         sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
         destructive = true,
@@ -168,7 +168,7 @@ final class LeaveCluster implements Step {
         round.recordAndOpenChange(before ->
                 before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.runId(), plan.node());
-        round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
+        round.note("%s is asked to leave %s; this cannot be undone".formatted(plan.node(), plan.cluster()));
     }
 
     private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
@@ -203,7 +203,7 @@ final class LeaveCluster implements Step {
         round.closeChange(ChangeKind.MEMBERSHIP, "");
         round.closeChange(ChangeKind.MIRRORS, "");
         transcript.clearPointOfNoReturn(round.runId());
-        round.note("%s has not taken the request to leave".formatted(plan.node()));
+        round.note("%s did not accept the request to leave".formatted(plan.node()));
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
@@ -211,7 +211,7 @@ final class LeaveCluster implements Step {
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         if (NodeRounds.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
-            round.note("%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
+            round.note("%s cannot be reached, and the remaining members say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }
         return round.ifAnyUnreadable(survivors)

@@ -46,8 +46,8 @@ public final class LeaveFailureRule implements DecisionRule {
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
             throw RequestRefused.wrong(
-                    record.node() + " may be leaving, or has left: that cannot be abandoned any more."
-                            + " Try again, or skip what could not be proved.");
+                    record.node() + " may be leaving, or has left: the run can no longer be abandoned."
+                            + " Retry, or skip the verification.");
         }
         if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && record.leave() == LeaveProgress.BACK) {
             throw RequestRefused.wrong(

@@ -34,7 +34,7 @@ final class LeaveObstacles {
                     .ifPresent(obstacles::add));
         });
         if (before.openness() instanceof NotRead<Openness> silent) {
-            obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
+            obstacles.add("the state of the volumes could not be read: %s".formatted(silent.why()));
         } else if (!before.openness().orElseThrow().allClosed()) {
             obstacles.addAll(openVolumeObstacles(before));
         }
@@ -67,7 +67,7 @@ final class LeaveObstacles {
     /** VCS accepts an offline request for a frozen group, but never carries it out. */
     private static Optional<String> vcsObstacle(Reading<Vcs> look) {
         if (look instanceof NotRead<Vcs> silent) {
-            return Optional.of("VCS could not be asked: " + silent.why());
+            return Optional.of("VCS could not be queried: " + silent.why());
         }
         return look.asOptional()
                 .flatMap(Vcs::cvm)

@@ -41,7 +41,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Verify leave",
         version = 2,
-        text = "The step asks the node and the members that stay whether they agree that the node has "
+        text = "The step asks the node and the remaining members whether they agree that the node has "
                 + "left. It asks again a little later, since a resynchronisation takes a moment to show. It "
                 + "also ends the command that asked the node to leave.",
         sets =
@@ -145,7 +145,7 @@ final class VerifyLeave implements Step {
                         RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
                 ? VxvmStepSentences.agreementClause(survivors)
-                : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
+                : "the counters show a completed resynchronisation in " + String.join(", ", grown);
         return finish(round, member, table, grown.isEmpty(), evidence);
     }
 
@@ -171,7 +171,7 @@ final class VerifyLeave implements Step {
     private void stopLeaveCommand(NodeRound round) {
         CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.runId()));
         if (!(ended instanceof Exited exited && exited.ok())) {
-            round.note("%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
+            round.note("%s: the job directory of the leave command may remain in ~/.quiesce: %s"
                     .formatted(round.node().node(), Reading.endingText(ended)));
         }
     }

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 /** Waits for a quiet cluster and closed volumes, and stores the {@link LeaveObstacles} of each probe as a sample. */
 @Described(
         name = "Wait until node may leave",
-        text = "Polls the node and the members that stay until nothing blocks the leave. Nothing has"
+        text = "Polls the node and the remaining members until nothing blocks the leave. Nothing has"
                 + " been asked of the node yet.",
         inputs =
                 @Described.Input(

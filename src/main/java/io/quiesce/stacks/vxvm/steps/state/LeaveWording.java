@@ -36,8 +36,8 @@ public final class LeaveWording {
         return PlanView.of(lease, title, PlanRow.numbered(acts), surveyed.findings())
                 .withOthers(
                         plan.leaveRun().isEmpty()
-                                ? "No leave of this node is open: nothing is put back."
-                                : "What the run of %s took from the node is put back.".formatted(plan.leftAt()));
+                                ? "No earlier leave is on record for this node, so there is nothing to restore."
+                                : "Restores what the run of %s stopped or moved.".formatted(plan.leftAt()));
     }
 
     private static List<HeldVolume> volumes(Reading<Openness> openness) {

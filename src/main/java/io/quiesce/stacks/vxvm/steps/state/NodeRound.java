@@ -206,7 +206,7 @@ public record NodeRound(
         Optional<Duration> waited = rounds.overdueWait(context);
         return waited.isEmpty()
                 ? rounds.again(context)
-                : failed(TIMED_OUT, "%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
+                : failed(TIMED_OUT, "%s Waited for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */

@@ -155,7 +155,7 @@ public final class NodeRounds {
                     : Optional.empty();
         }
         ActReceipt answer = asked.orElseThrow();
-        String reason = answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine();
+        String reason = answer.lastLine().isEmpty() ? "the command failed without output" : answer.lastLine();
         return answer.accepted() ? Optional.empty() : Optional.of(reason);
     }
 }

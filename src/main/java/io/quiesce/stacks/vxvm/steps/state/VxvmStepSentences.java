@@ -22,7 +22,7 @@ public final class VxvmStepSentences {
             "What still runs on the node holds its shared volumes; the drain shows it. A service group that runs"
                     + " nowhere stays down. The node then leaves without it, unless the group is still faulted.";
     public static final String IF_LEAVE_IS_SKIPPED =
-            "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
+            "The run ends as if the node had left, but not cleanly: check the cluster by hand.";
     public static final String IF_QUESTION_IS_SKIPPED =
             "The run goes on to its next step, but asks again there: the node never leaves while the cluster cannot spare it.";
     public static final String BECAME_MASTER =
@@ -38,7 +38,7 @@ public final class VxvmStepSentences {
     /** Returns a clause saying that the node and the members that answered agree. */
     public static String agreementClause(Map<String, Reading<Member>> others) {
         List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
-        return "it says so itself, and so %s %s".formatted(Naming.verb(heard.size(), "does", "do"), Naming.all(heard));
+        return "confirmed by the node and by %s".formatted(Naming.all(heard));
     }
 
     public static String stateOf(ServiceGroup group) {
@@ -50,7 +50,7 @@ public final class VxvmStepSentences {
     }
 
     public static String nobodyAdmitted(List<DrainRow> rows) {
-        return "No node is admitted while something is recovered or reconfigured: %s."
+        return "No node can join during a recovery or reconfiguration: %s."
                 .formatted(
                         rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
     }
@@ -62,7 +62,7 @@ public final class VxvmStepSentences {
     }
 
     public static String leavesAnyway(String node, String person, List<DrainRow> holders) {
-        return "%s: not all volumes are closed, and %s agreed that it leaves all the same: %s"
+        return "%s: not all volumes are closed, and %s confirmed a forced leave: %s"
                 .formatted(node, person, HeldVolumes.summary(holders));
     }
 
@@ -78,12 +78,12 @@ public final class VxvmStepSentences {
     }
 
     public static String nobodyTells(String cluster, Recovery recovery) {
-        return "No member of %s says what has to be resynchronised: %s.".formatted(cluster, silences(recovery));
+        return "No member of %s reports the resynchronisation status: %s.".formatted(cluster, silences(recovery));
     }
 
     public static String recoveryIsOver(String cluster, Recovery recovery) {
         return recovery.silentNodes().isEmpty()
-                ? "No volume of %s has to be resynchronised any more".formatted(cluster)
+                ? "No volume of %s still needs resynchronisation".formatted(cluster)
                 : "No member of %s has anything to resynchronise any more; not asked: %s"
                         .formatted(cluster, silences(recovery));
     }

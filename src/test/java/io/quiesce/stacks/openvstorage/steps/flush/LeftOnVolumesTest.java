@@ -30,6 +30,6 @@ class LeftOnVolumesTest {
                 ServicesForSteps.BARE);
 
         assertThat(LeftOnVolumes.removeProbeFilesAt("e1/vpool1", withoutVPools, cleanUp))
-                .contains("e1/vpool1: files of a probe may be left: the inventory has no vPool vpool1");
+                .contains("e1/vpool1: test files may be left: the inventory has no vPool vpool1");
     }
 }

@@ -84,10 +84,10 @@ class PlannedFlushTest {
                 .extracting(DrainRow::what, DrainRow::node, DrainRow::state)
                 .containsExactly(
                         tuple("vp1/b", "e1", "upload pending"),
-                        tuple("vp1/c", "e2", "not known: its node does not answer"),
-                        tuple("vp1/d", "e2", "not known: its node does not answer"));
+                        tuple("vp1/c", "e2", "unknown: node not responding"),
+                        tuple("vp1/d", "e2", "unknown: node not responding"));
         assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
-                .isEqualTo("The nodes that answer go on with their flush: 1 volume is not in the backend yet.");
+                .isEqualTo("The flush continues on the reachable nodes: 1 volume is not in the backend yet.");
     }
 
     @Test
@@ -127,7 +127,7 @@ class PlannedFlushTest {
 
         assertThat(PlannedFlush.rows(PLAN, sample, Set.of())).isEmpty();
         assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
-                .isEqualTo("All volumes of the nodes that answer are in the backend.");
+                .isEqualTo("All volumes on the reachable nodes are flushed.");
     }
 
     @Test

@@ -56,8 +56,8 @@ class LeaveObstaclesTest {
     void anUnansweredProbeIsAnObstacle() {
         assertThat(obstacles(Leaving.<Membership>silent())).containsExactly("vx3 could not be asked: no route");
 
-        assertThat(withGroups(silent())).containsExactly("VCS could not be asked: no route");
-        assertThat(open(silent(), true)).containsExactly("whether all volumes are closed could not be read: no route");
+        assertThat(withGroups(silent())).containsExactly("VCS could not be queried: no route");
+        assertThat(open(silent(), true)).containsExactly("the state of the volumes could not be read: no route");
     }
 
     @Test

@@ -201,7 +201,7 @@ class LeaveWordingTest {
         PlanView view = rejoin(back(Actor.VCS, "run-1", List.of("switch the service group oradb back from vx-2")));
 
         assertThat(view.title()).isEqualTo("bring vx-1 back into vx-lab");
-        assertThat(view.others()).isEqualTo("What the run of 2026-03-14 03:20:00 UTC took from the node is put back.");
+        assertThat(view.others()).isEqualTo("Restores what the run of 2026-03-14 03:20:00 UTC stopped or moved.");
         assertThat(view.steps())
                 .extracting(PlanRow::what)
                 .containsExactly(
@@ -215,7 +215,7 @@ class LeaveWordingTest {
     void ofARejoinWithoutARecordPutsNothingBackAndSaysSo() {
         PlanView view = rejoin(back(Actor.NONE, "", List.of()));
 
-        assertThat(view.others()).isEqualTo("No leave of this node is open: nothing is put back.");
+        assertThat(view.others()).isEqualTo("No earlier leave is on record for this node, so there is nothing to restore.");
         assertThat(view.steps())
                 .extracting(PlanRow::what)
                 .containsExactly(

@@ -40,7 +40,7 @@ class NodeRoundsTest {
 
     @Test
     void aProgramThatRefusesWithoutAWordIsQuotedSo() {
-        assertThat(NodeRounds.refusal(answered(false, ""))).contains("the program refused and said nothing");
+        assertThat(NodeRounds.refusal(answered(false, ""))).contains("the command failed without output");
     }
 
     @ParameterizedTest
