@@ -73,7 +73,7 @@ class InventoryApplicationsTest extends InventoryFolder {
     }
 
     @ParameterizedTest
-    @CsvSource({"probe {{prot}}, no value for 'prot'", "probe \"x:{{port}}\", within double quotes"})
+    @CsvSource({"probe {{prot}}, no value for 'prot'", "probe \"x:{{port}}\", inside double quotes"})
     void aPlaceholderThatCannotBeFilledIsAFault(String running, String why) {
         FaultInInventory fault = onlyFault(shop(running, ""));
 

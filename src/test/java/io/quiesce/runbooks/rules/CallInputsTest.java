@@ -24,8 +24,8 @@ class CallInputsTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    run-command | all       | echo '{{reason}}'      | REFUSED_VALUE | stands within
-                    wait-until  | all       | echo '{{reason}}'      | REFUSED_VALUE | stands within
+                    run-command | all       | echo '{{reason}}'      | REFUSED_VALUE | is inside
+                    wait-until  | all       | echo '{{reason}}'      | REFUSED_VALUE | is inside
                     run-command | all       | echo ${name}           | REFUSED_VALUE | write $NAME for a variable of the shell
                     wait-until  | all       | echo ${name:-none}     | REFUSED_VALUE | write $NAME for a variable of the shell
                     run-command | all       | sh -c {{ticket}}       | REFUSED_VALUE | {{ticket}}
