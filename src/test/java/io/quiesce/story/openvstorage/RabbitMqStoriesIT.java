@@ -116,7 +116,7 @@ class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
                         last + " does not report whether its broker is running");
         question.answer("force_boot");
         StoryRun.Question confirmation = run.asks("Task_ConfirmForce");
-        assertThat(confirmation.shows("force").toString()).contains(next, "is lost");
+        assertThat(confirmation.shows("force").toString()).contains(next, "are lost");
         confirmation.answerAs("approver", "refuse");
         run.asks(DECIDE);
         assertThat(hosts.changes("force-boot")).isEmpty();
