@@ -49,12 +49,15 @@ final class LinkRewriter extends AbstractVisitor {
 
     /** For folders and source code, which the server cannot show. */
     private static void replaceWithPath(Link link, String path) {
+        boolean isNamed = Contents.plainText(link).equals(path);
         while (link.getFirstChild() != null) {
             link.insertBefore(link.getFirstChild());
         }
-        link.insertBefore(new Text(" ("));
-        link.insertBefore(new Code(path));
-        link.insertBefore(new Text(" in the source tree)"));
+        if (!isNamed) {
+            link.insertBefore(new Text(" ("));
+            link.insertBefore(new Code(path));
+            link.insertBefore(new Text(" in the source tree)"));
+        }
         link.unlink();
     }
 }

@@ -35,6 +35,7 @@ class ManualPageTest {
     void aLinkToAFolderBecomesItsPath() {
         assertThat(page("[the *scripts*](../../processes/scripts/ceph)").html())
                 .isEqualTo("<p>the <em>scripts</em> (<code>processes/scripts/ceph</code> in the source tree)</p>\n");
+        assertThat(page("[`src/test`](../../src/test)").html()).isEqualTo("<p><code>src/test</code></p>\n");
     }
 
     @Test
