@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param node empty if the change concerns the whole cluster
  * @param kind a constant of whoever probes it, such as {@code application}
  * @param name which thing of that kind
- * @param phrase what is in effect, without a full stop, such as {@code ledger is stopped}. It names the node only as
- *     its subject
+ * @param phrase what is in effect, without the node and without a full stop, such as {@code ledger is stopped}
  * @param detail what the owner of the kind needs to put the change back; never shown
  * @param remedy the runbook that puts it back; null to offer the one that the end of its run names
  */
@@ -62,6 +61,6 @@ public record OpenChange(String node, String kind, String name, String phrase, S
 
     /** Such as {@code db-1: ledger is stopped}. */
     public String text() {
-        return node.isEmpty() || phrase.startsWith(node + " has ") ? phrase : node + ": " + phrase;
+        return node.isEmpty() ? phrase : node + ": " + phrase;
     }
 }

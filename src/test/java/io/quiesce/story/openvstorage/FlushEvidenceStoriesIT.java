@@ -44,6 +44,8 @@ class FlushEvidenceStoriesIT extends Story<ScriptedOpenVStorage> {
             assertThat(logged.path("seenAt")).isEqualTo(row.at("/cells/seenAt"));
             assertThat(logged.path("disk")).isEqualTo(row.at("/cells/disk"));
         });
+        assertThat(new Desk(port, "auditor").get("/audit?text=" + run.id()).body().asText())
+                .contains("Flush: evidence from 5 hosts", "/clusters/" + hosts.name(), run.id() + "#step=Task_SampleFlush");
     }
 
     @Test

@@ -76,7 +76,7 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         ClusterState state = after(leave);
         CheckResult left = state.problems().get(0);
         assertThat(state.since(left)).isEqualTo(state.checkedAt());
-        assertThat(leave.column("select phrase || '.' from open_change where root_id = ?")).contains(left.sentence());
+        assertThat(left.sentence()).isEqualTo("vb-2 has left the cluster.");
     }
 
     @Test

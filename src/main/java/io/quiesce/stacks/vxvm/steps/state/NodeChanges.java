@@ -184,8 +184,7 @@ public final class NodeChanges {
                 .forEach(point -> changes.add(PRIMARY.on(node, point, "another node is the CFS primary of " + point)));
         record.mounts().forEach(mount -> changes.add(MOUNT.on(node, mount.point(), mount.point() + " is unmounted")));
         if (record.isPastReturn()) {
-            // in the words of the status check, so that pages list the two as one
-            changes.add(MEMBERSHIP.on(node, "", node + " has left the cluster"));
+            changes.add(MEMBERSHIP.on(node, "", "the node is out of the cluster"));
         }
         return changes;
     }
