@@ -42,8 +42,8 @@ function headline({ run, answer, plan, results }) {
   if (!run.ended || plan) {
     return answer.headline;
   }
-  const flush = answer.tone === 'good' && results.findLast(result => result.kind === 'flush');
-  return flush ? `${answer.sentence} ${flush.summary}.` : answer.sentence;
+  const flush = answer.tone === 'good' && results.findLast(result => ['flush', 'second-flush'].includes(result.kind));
+  return flush && flush.okCount === flush.rowCount ? `${answer.sentence} ${flush.summary}.` : answer.sentence;
 }
 
 // An advice that ends with a colon leads to the offered runbook.

@@ -7,7 +7,7 @@ import { RunDiagram } from './diagram.js';
 import { byId, element, fillIfChanged, syncChildren, setOptions, setText, show, showText } from './elements.js';
 import { lazyDetails } from './folded.js';
 import { namesByPresence } from './nodes.js';
-import { planFacts, planFingerprint, planLists } from './plan.js';
+import { planFacts, planFingerprint, planLists, planNotices } from './plan.js';
 import { runLink, SeriesPanel } from './series.js';
 import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
@@ -139,7 +139,8 @@ async function showPlan(live) {
     ? element('button', { type: 'button', class: 'plan-link', text: 'Check again', onclick: () => start(live.plan.again) })
     : null;
   const wholeUrl = source.isRecord ? null : source.address('plan');
-  fillIfChanged(byId('plan'), planView, () => (planView ? [planLists(planView, live, { wholeUrl, again }), planFingerprint(planView)] : []));
+  fillIfChanged(byId('plan'), planView, () => (planView ? [
+    ...(live.plan ? [] : planNotices(planView)), planLists(planView, live, { wholeUrl, again }), planFingerprint(planView)] : []));
 }
 
 // While the reader searches, the page repeats the search only if the grid has changed.

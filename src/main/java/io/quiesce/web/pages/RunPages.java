@@ -56,6 +56,7 @@ final class RunPages {
         LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> runs.unknown(runId));
         model.addAttribute("run", live.run());
         model.addAttribute("missing", runs.deletedPhases(runId));
+        model.addAttribute("hasPlan", live.hasPlan());
         model.addAttribute("answer", live.answer());
         model.addAttribute("partOf", live.partOf());
         String cluster = live.run().cluster();

@@ -185,6 +185,14 @@ class DownAndBackIT extends SharedRunIT {
         pages.seesNoError();
     }
 
+    @Test
+    void aSharedLinkOpensItsStepAfterTheLogin() {
+        pages.open(port, "/runs/" + shutdown.id() + "#step=Call_StopVirtualMachines");
+        pages.see(By.id("user")).sendKeys("auditor", Keys.TAB, "lab", Keys.ENTER);
+
+        pages.sees(By.cssSelector("#step h2"), "Stop virtual machines");
+    }
+
     /** The page keeps its rows when it repeats a search, but only if it holds more than 100. */
     @Test
     void aSearchThatIsTypedAgainShowsOnlyItsMatches() {
