@@ -105,7 +105,7 @@ class QuestionLayoutIT {
                 .done();
         deployments.add(engine.getRepositoryService()
                 .createDeployment()
-                .addModelInstance(process + ".bpmn", diagram)
+                .addModelInstance("test.bpmn", diagram)
                 .addString(form + ".form", Files.readString(Path.of("forms", form + ".form")))
                 .deploy()
                 .getId());
