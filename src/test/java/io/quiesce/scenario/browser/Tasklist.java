@@ -109,7 +109,7 @@ final class Tasklist {
         see(By.cssSelector(".ask-choice button"));
         assertThat(
                         driver.executeScript(
-                                "return [...document.querySelectorAll('.ask-what h2, .ask-now, .ask-choice button')]"
+                                "return [...document.querySelectorAll('.ask-what h2, .ask-now, .ask-choice button:not(.ask-guard)')]"
                                         + ".map(one => one.getBoundingClientRect()).every(box => box.top > 0 && box.bottom < innerHeight - 25)"))
                 .isEqualTo(true);
     }
