@@ -94,7 +94,7 @@ final class Gauges implements MultiCollector {
     private static GaugeSnapshot questions(List<QuestionCount> questions) {
         return gauges(
                 "quiesce_questions",
-                "Questions that wait for a person of this group.",
+                "Open questions for this group.",
                 questions.stream().collect(Collectors.toMap(Gauges::group, QuestionCount::number)));
     }
 

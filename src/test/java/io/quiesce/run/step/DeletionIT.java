@@ -258,7 +258,7 @@ class DeletionIT extends EngineWithToldSteps {
 
         await().atMost(PATIENCE).until(() -> !notes(jdbc, "a broken clean-up").isEmpty());
         assertThat(work.isOpenBeside("a broken clean-up", "doAsTold")).isTrue();
-        assertThat(notes(jdbc, "a broken clean-up")).singleElement().asString().contains("waits for a person");
+        assertThat(notes(jdbc, "a broken clean-up")).singleElement().asString().contains("needs attention");
     }
 
     @Test
