@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
@@ -17,14 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.camunda.bpm.model.bpmn.instance.Process;
-import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** Resolves the references among the files of a deployment, whatever the files are named. Immutable. */
 public final class FileSet {
-
-    /** By the digest of the diagram, while memory allows. */
-    private static final Map<String, List<Outline>> OUTLINES = new ConcurrentReferenceHashMap<>();
 
     private final Map<String, FileText> files;
     private final Map<String, Outline> outlines = new TreeMap<>();
@@ -44,31 +38,17 @@ public final class FileSet {
         if (kind == FileKind.FORM) {
             String id = Runbook.formIn(FileNames.last(name), text);
             forms.put(id, new RunbookFile(kind, id, name, text));
-        } else if (kind == FileKind.DIAGRAM) {
-            for (Outline process : OUTLINES.computeIfAbsent(Sha256.of(text), digest -> outlinesIn(text))) {
+        } else if (kind == FileKind.DIAGRAM && !DiagramText.hasDocumentType(text)) {
+            for (Outline process : Outline.allIn(text)) {
                 outlines.put(process.id(), process);
                 diagrams.put(process.id(), new RunbookFile(kind, process.id(), name, text));
             }
         }
     }
 
-    private static List<Outline> outlinesIn(String diagram) {
-        if (DiagramText.hasDocumentType(diagram)) {
-            return List.of();
-        }
-        try {
-            return DiagramText.read(diagram).getModelElementsByType(Process.class).stream()
-                    .filter(process -> process.getId() != null)
-                    .map(Outline::of)
-                    .toList();
-        } catch (RuntimeException unreadable) {
-            return List.of();
-        }
-    }
-
     /** Returns the ids of the processes that are runbooks, as opposed to phases. */
     public List<String> runbooks() {
-        return outlines.values().stream().filter(Outline::isStartable).map(Outline::id).toList();
+        return outlines.values().stream().filter(process -> process.isExecutable() && process.isStartable()).map(Outline::id).toList();
     }
 
     public Optional<RunbookFile> find(FileKind kind, String id) {

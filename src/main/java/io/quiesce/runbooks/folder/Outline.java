@@ -25,6 +25,7 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  */
 record Outline(
         String id,
+        boolean isExecutable,
         boolean isStartable,
         List<String> calls,
         List<String> forms,
@@ -33,16 +34,28 @@ record Outline(
         boolean needsSite) {
 
     /** By the digest of the text, while memory allows. Otherwise one changed file would have all diagrams parsed again. */
-    private static final Map<String, Optional<Outline>> KNOWN = new ConcurrentReferenceHashMap<>();
+    private static final Map<String, List<Outline>> KNOWN = new ConcurrentReferenceHashMap<>();
 
     /** Returns empty if the diagram cannot be read or its process has no id. The deployment check names such a fault. */
     static Optional<Outline> of(String xml) {
-        return KNOWN.computeIfAbsent(Sha256.of(xml), digest -> DiagramText.process(xml)
-                .filter(process -> process.getId() != null)
-                .map(Outline::of));
+        return allIn(xml).stream().filter(Outline::isExecutable).findFirst();
     }
 
-    static Outline of(Process process) {
+    /** Returns every process with an id, since a diagram may have several pools; none if it cannot be read. */
+    static List<Outline> allIn(String xml) {
+        return KNOWN.computeIfAbsent(Sha256.of(xml), digest -> {
+            try {
+                return DiagramText.read(xml).getModelElementsByType(Process.class).stream()
+                        .filter(process -> process.getId() != null)
+                        .map(Outline::of)
+                        .toList();
+            } catch (RuntimeException unreadable) {
+                return List.of();
+            }
+        });
+    }
+
+    private static Outline of(Process process) {
         ModelInstance model = process.getModelInstance();
         List<CallActivity> calls = List.copyOf(model.getModelElementsByType(CallActivity.class));
         Stream<String> forms = Stream.concat(
@@ -50,6 +63,7 @@ record Outline(
                 model.getModelElementsByType(UserTask.class).stream().map(UserTask::getCamundaFormRef));
         return new Outline(
                 process.getId(),
+                !"false".equals(process.getAttributeValue("isExecutable")),
                 process.isCamundaStartableInTasklist(),
                 distinct(calls.stream().map(CallActivity::getCalledElement)),
                 distinct(forms),

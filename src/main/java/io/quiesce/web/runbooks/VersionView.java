@@ -41,7 +41,7 @@ public record VersionView(DeployedVersion version, List<DeployedFile> files, Sta
         return switch (standing) {
             case SHIPPED -> "Not needed";
             case RELEASED -> "Released";
-            case UNRELEASED -> "Not released";
+            case UNRELEASED -> edit != null && edit.clusters().isEmpty() ? "Not released (no cluster requires it)" : "Not released";
         };
     }
 

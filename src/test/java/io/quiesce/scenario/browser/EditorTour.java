@@ -60,6 +60,6 @@ record EditorTour(OurPages pages, int port, Path downloads) {
 
         pages.sees(MAIN, STEP);
         assertThat(editor.get(Routes.ROOT + run + "/plan").body().path("steps"))
-                .anySatisfy(step -> assertThat(step.toString()).contains(STEP, "\"sync\""));
+                .anySatisfy(step -> assertThat(step.path("what").asText()).isEqualTo("[added] " + STEP + ": sync"));
     }
 }
