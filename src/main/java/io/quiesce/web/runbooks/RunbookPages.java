@@ -58,7 +58,7 @@ final class RunbookPages {
         model.addAttribute("current", current.number());
         model.addAttribute("versions", nearby);
         model.addAttribute("mayHaveOlder", nearby.size() > 2 * NEARBY_VERSIONS);
-        model.addAttribute("differences", views.differences(shown));
+        model.addAttribute("diagramChanges", views.differences(shown));
         model.addAttribute("purpose", offered.map(StartableRunbook::purpose).orElse(""));
         model.addAttribute("targets", offered.isPresent() && selected.equals(current) ? planTargets(runbook, visitor) : List.of());
         return "runbook";

@@ -111,7 +111,7 @@ class FolderFilesTest {
                 .isInstanceOf(FolderUnusable.class)
                 .hasMessage("quiesce.runbooks is '%s', expected a folder that can be read, with diagrams (*.bpmn) and"
                                 .formatted(missing)
-                        + " forms (*.form): there is none.");
+                        + " forms (*.form): it does not exist.");
         assertThatThrownBy(() -> FolderFiles.require(file.toString())).hasMessageEndingWith(": it is a file.");
         assertThat(FolderFiles.require(folder.toString())).isEqualTo(folder);
     }
