@@ -32,8 +32,8 @@ class CallInputsTest {
                     wait-until  | all       | systemctl stop ledger  | REFUSED_VALUE | must only read
                     run-command | ${reason} | uptime                 | REFUSED_VALUE | 'nodes' is not
                     wait-until  | ${reason} | uptime                 | REFUSED_VALUE | must be a fixed text
-                    run-command | node      | uptime                 | UNKNOWN_NODES | about a whole cluster
-                    wait-until  | node      | uptime                 | UNKNOWN_NODES | about a whole cluster
+                    run-command | node      | uptime                 | UNKNOWN_NODES | on a whole cluster
+                    wait-until  | node      | uptime                 | UNKNOWN_NODES | on a whole cluster
                     """)
     void aFaultIsRefusedAtTheCall(String phase, String nodes, String command, Rule rule, String problem) {
         assertThat(violations(phase, in("nodes", nodes) + in("command", command), ""))
