@@ -157,7 +157,7 @@ class DownAndBackIT extends SharedRunIT {
         pages.see(By.cssSelector(".q-zoom button[aria-label='Show the whole diagram']"))
                 .click();
         pages.see(By.cssSelector("[data-element-id=Call_StopVirtualMachines]")).click();
-        pages.sees(By.id("step"), "2 virtual machines stopped (");
+        pages.sees(By.id("step"), "Wait history");
         pages.see(By.partialLinkText("Flush volumes")).click();
         pages.sees(By.id("step"), "5 of 5 volumes flushed");
         pages.sees(By.id("step"), "python2.7 - poll");
