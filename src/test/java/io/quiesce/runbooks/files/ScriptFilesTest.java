@@ -121,7 +121,7 @@ class ScriptFilesTest {
                     scripts/x.sh       | #!/usr/bin/env    | names no program
                     scripts/x.sh       | # uses: lib.sh    | 'scripts/lib.sh', which 'scripts/x.sh' uses, is not in
                     scripts/x.sh       | # uses: ../lib.sh | expected the name of a file in the same folder
-                    scripts/x.sh       | abNUL             | has a zero byte
+                    scripts/x.sh       | abNUL             | contains a zero byte
                     scripts/x.sh       | # aCRrebootLF     | has a carriage return
                     """)
     void isRefusedByName(String name, String text, String problem) {

@@ -563,10 +563,11 @@ class BrokenRunbooksTest {
     @Test
     void areThirtyAndMoreAndBreakEachRule() {
         assertThat(mutations()).hasSizeGreaterThanOrEqualTo(30);
-        // the files show neither the tenant of a deployment nor the engine's verdict;
+        // the files show neither the tenant, nor the current version (UploadStoriesIT), nor the engine's verdict;
         // no single edit exceeds a limit; other tests draw whole diagrams for the remaining rules
         Set<Rule> ofFiles = EnumSet.complementOf(EnumSet.of(
                 Rule.TENANT_GIVEN,
+                Rule.EDITED_FILE_MISSING,
                 Rule.REFUSED_BY_ENGINE,
                 Rule.TOO_MANY_PATHS,
                 Rule.LIMIT_EXCEEDED,

@@ -73,7 +73,7 @@ class FrontPageIT {
         pages.sees(REFUSED, "Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'.");
         assertThat(browser.driver().findElements(By.cssSelector(".q-top nav a")))
                 .extracting(link -> link.getText())
-                .containsExactly("Clusters", "Runs", "Runbooks", "Cockpit");
+                .containsExactly("Home", "Runs", "Runbooks", "Cockpit");
         assertThat(pages.text(By.tagName("main"))).doesNotContain("Clusters", "ovs-lab", "Runs without");
 
         write(diagram());

@@ -42,7 +42,7 @@ class RefusedStartIT {
             assertThat(engine.output())
                     .contains(
                             "quiesce.runbooks is '" + missing + "', expected a folder that can be read, with diagrams"
-                                    + " (*.bpmn) and forms (*.form): there is none.",
+                                    + " (*.bpmn) and forms (*.form): it does not exist.",
                             "Create the folder, or correct or remove --quiesce.runbooks, and start again.")
                     .doesNotContain("\tat ", "Caused by");
         }

@@ -33,7 +33,7 @@ class BarTest {
     void hasOnlyTheLinksThatAPersonMayFollow() {
         Bar bar = Bar.of(new Visitor("edda", Set.of("editor")), "cockpit"::equals, 0, "/camunda/app/cockpit/default/");
 
-        assertThat(bar.pages()).extracting(Link::label).containsExactly("Clusters", "Runs", "Runbooks");
+        assertThat(bar.pages()).extracting(Link::label).containsExactly("Home", "Runs", "Runbooks");
         assertThat(bar.applications()).containsExactly(new Link("Cockpit", "/camunda/app/cockpit/default/", true, 0));
     }
 }

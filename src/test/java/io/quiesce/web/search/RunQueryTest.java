@@ -76,9 +76,9 @@ class RunQueryTest {
                     page    | 999999     | 'page' is '999999', expected a number from 1 to 100000.
                     state   | lost       | 'state' is 'lost', expected running, ended, deleted or planned.
                     kind    | odd        | 'kind' is 'odd', expected one of maintenance, plan-only, routine, all.
-                    sort    | -size      | 'sort' is '-size', expected one of started, ended, took, runbook, where, person, with a - before it for the other way round.
-                    text    | a b c d e f g h i | 'text' has 9 words, at most 8 are taken.
-                    colour  | red        | 'colour' is none of what runs can be searched by: changed, cluster, from, kind, node, outcome, page, person, runbook, sort, state, text, to, version.
+                    sort    | -size      | 'sort' is '-size', expected one of started, ended, took, runbook, where, person, with a leading - for descending order.
+                    text    | a b c d e f g h i | 'text' has 9 words, expected at most 8.
+                    colour  | red        | 'colour' is not a search filter, expected one of changed, cluster, from, kind, node, outcome, page, person, runbook, sort, state, text, to, version.
                     """)
     void refusesAnInvalidParameterAndNamesIt(String name, String value, String sentence) {
         assertThatThrownBy(() -> query(Map.of(name, value)))
@@ -89,7 +89,7 @@ class RunQueryTest {
     @Test
     void refusesAValueOver200Characters() {
         assertThatThrownBy(() -> query(Map.of("person", "p".repeat(201))))
-                .hasMessage("'person' has 201 characters, at most 200 are taken.");
+                .hasMessage("'person' has 201 characters, expected at most 200.");
     }
 
     @Test
