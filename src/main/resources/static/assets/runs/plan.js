@@ -274,9 +274,16 @@ class PlanLists {
     const summary = (cut?.steps ? 'shown here: ' : '')
       + (isOfSite(series) ? 'cluster by cluster' : `${counted(count, 'step', 'steps')}, in this order`);
     const list = items => element('ol', {}, ...items.map(step => this.step(step)));
+    // The status checks before a shutdown have no number, and would push its steps off the screen.
+    const withFoldedChecks = items => {
+      const first = items.findIndex(step => step.order || step.kind !== 'check' || markOf(step));
+      return first > 0
+        ? [this.folded(true, `First, ${counted(first, 'status check', 'status checks')}`, list(items.slice(0, first))), list(items.slice(first))]
+        : [items.length > 0 ? list(items) : null];
+    };
     const lists = isOfSite(series)
-      ? byCluster(rows, series).flatMap(({ heading, own }) => [element('p', { class: 'plan-cluster' }, ...heading), list(own)])
-      : [rows.length > 0 ? list(rows) : null];
+      ? byCluster(rows, series).flatMap(({ heading, own }) => [element('p', { class: 'plan-cluster' }, ...heading), ...withFoldedChecks(own)])
+      : withFoldedChecks(rows);
     const content = element('div', {}, ...lists, past.length === 0 ? null
       : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`,
         list(past)));

@@ -207,16 +207,20 @@ class Question {
       ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: first }), ...rest)]));
   }
 
-  // The page of a run names it already, but not the child run of a series.
+  // The page of a run names its runbook already, but not that of a child run.
   breadcrumb() {
     const { question, questions } = this;
     const run = questions.runs.get(question.run)?.run;
-    if (!run || (questions.only === null && !question.node)) {
+    if (!run) {
       return [];
     }
-    const name = `${run.runbook.name} (version ${run.runbook.version})${run.node ? ` on ${run.node}` : ''}`;
-    return [...(run.cluster ? [link(urlOf(`clusters/${encodeURIComponent(run.cluster)}`), run.cluster), ' / '] : []),
-      link(new RunSource(run.id).address(), name), ' \u00b7 '];
+    const crumbs = [
+      run.cluster && link(urlOf(`clusters/${encodeURIComponent(run.cluster)}`), run.cluster),
+      run.node,
+      (questions.only || question.node)
+        && link(new RunSource(run.id).address(), `${run.runbook.name} (version ${run.runbook.version})`),
+    ].filter(Boolean);
+    return crumbs.flatMap((crumb, index) => [crumb, index < crumbs.length - 1 ? ' / ' : ' \u00b7 ']);
   }
 
   // A leading text and the first table go above the buttons; all other parts go below them.

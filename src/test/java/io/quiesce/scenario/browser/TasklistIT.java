@@ -195,6 +195,7 @@ class TasklistIT extends ScenarioIT {
 
         screen.open(port, "/runs/" + run.id());
         screen.sees(By.cssSelector(".ask-what h2"), " 02:00");
+        screen.sees(By.className("ask-origin"), "ovs-lab");
         screen.sees(By.cssSelector("[data-choice=approve] button"), " 02:00");
         assertThat(screen.questionOutOfSight()).isEmpty();
         run.decide("operator", "Task_ApprovePlan", "reject");
