@@ -32,9 +32,8 @@ final class SelectorSentences {
     }
 
     static BadSelector runHasNoNode(Cluster cluster) {
-        return new BadSelector(
-                "The run targets the whole cluster '%s', so '%s' selects nothing."
-                        .formatted(cluster.name(), NodeSelector.NODE));
+        return new BadSelector("The run targets the whole cluster '%s', so '%s' selects nothing."
+                .formatted(cluster.name(), NodeSelector.NODE));
     }
 
     static BadSelector noNodeWithRole(String role, Cluster cluster) {

@@ -72,6 +72,7 @@ class InventoryRebootTest extends InventoryFolder {
         assertThat(RebootOption.refusal(patch, cluster, List.of("a", "b")))
                 .hasValue("Patch first (patch) is true, but the inventory has no reboot.patch for b.");
         assertThat(RebootOption.refusal(Map.of("onlyIfNeeded", "true"), cluster, List.of()))
-                .hasValue("Reboot only if needed (onlyIfNeeded) is true, but the inventory has no reboot.needed for plain.");
+                .hasValue(
+                        "Reboot only if needed (onlyIfNeeded) is true, but the inventory has no reboot.needed for plain.");
     }
 }

@@ -44,10 +44,12 @@ public record Modeler(int port, String person, String password) {
         FlowNode previous = model.getModelElementById(after);
         SequenceFlow onwards = previous.getOutgoing().iterator().next();
         previous.getOutgoing().remove(onwards);
-        CallActivity call = previous.builder().callActivity("Call_Added").name(name).getElement();
+        CallActivity call =
+                previous.builder().callActivity("Call_Added").name(name).getElement();
         onwards.setSource(call);
         call.getOutgoing().add(onwards);
-        ChosenTemplate.choose("run-command", call, Map.of("Nodes", "all", "Command", command, "Does it change something?", "yes"));
+        ChosenTemplate.choose(
+                "run-command", call, Map.of("Nodes", "all", "Command", command, "Does it change something?", "yes"));
         return Bpmn.convertToString(model);
     }
 
@@ -61,13 +63,18 @@ public record Modeler(int port, String person, String password) {
                 "name=\"%1$s\"; filename=\"%1$s\"\r\nContent-Type: %2$s"
                         .formatted(file, file.endsWith(".bpmn") ? "text/xml" : "application/octet-stream"),
                 text)));
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/engine-rest/deployment/create"))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + port + "/engine-rest/deployment/create"))
                 .header("Accept", "application/json")
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((person + ":" + password).getBytes(UTF_8)))
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((person + ":" + password).getBytes(UTF_8)))
                 .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
                 .POST(BodyPublishers.ofString(body + "--" + BOUNDARY + "--\r\n"))
                 .build();
-        return HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofString()).join();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, BodyHandlers.ofString())
+                .join();
     }
 
     private static String part(String headers, String content) {

@@ -331,7 +331,8 @@ final class Person {
             toAccept.forEach(finding -> trial.judge.services.approvedWarning(
                     run, finding.path("code").asText(), finding.path("subject").asText()));
             if (warnings.stream()
-                    .anyMatch(warning -> warning.matches(".* node is (already powered off|left out, and it is off).*"))) {
+                    .anyMatch(
+                            warning -> warning.matches(".* node is (already powered off|left out, and it is off).*"))) {
                 halfOff.add(run);
             }
             trial.judge.requireNamed(

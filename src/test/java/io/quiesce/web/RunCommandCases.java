@@ -129,7 +129,8 @@ interface RunCommandCases extends TidyUpRuns {
         HttpResponse<String> refused = get("aude", "/runs/" + start("because") + "/commands?how=well");
 
         assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(refused.body()).contains("'how' is 'well', expected one of any, fine, answered, unknown, underway, errors.");
+        assertThat(refused.body())
+                .contains("'how' is 'well', expected one of any, fine, answered, unknown, underway, errors.");
     }
 
     @Test

@@ -172,9 +172,7 @@ interface RunDownloadCases extends TidyUpRuns {
             assertThat(download.body()).hasSize(file.path("bytes").asInt());
             assertThat(Sha256.of(download.body())).isEqualTo(file.path("sha256").asText());
         });
-        assertThat(page)
-                .contains("This record has only the checksums.")
-                .doesNotContain("For an issue tracker");
+        assertThat(page).contains("This record has only the checksums.").doesNotContain("For an issue tracker");
     }
 
     @Test

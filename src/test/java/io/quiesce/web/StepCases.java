@@ -1,20 +1,21 @@
 package io.quiesce.web;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.Tag;
-import io.quiesce.support.Part;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.record.results.ResultColumn;
 import io.quiesce.record.results.ResultRow;
 import io.quiesce.record.results.ResultTable;
 import io.quiesce.record.results.StepResults;
-import java.time.Duration;
-import io.quiesce.core.command.Command;
-import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.record.transcript.Origin;
-import java.util.Map;
+import io.quiesce.support.Part;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The commands and results of one step. Run by {@link RunsIT}. */
 interface StepCases extends TidyUpRuns {
@@ -52,7 +53,8 @@ interface StepCases extends TidyUpRuns {
         record(work, "poll", 0, "0 left");
 
         assertThat(step(run, "Task_Ask").path("rows"))
-                .extracting(row -> row.path("times") + " " + row.at("/command/out/text").asText())
+                .extracting(row ->
+                        row.path("times") + " " + row.at("/command/out/text").asText())
                 .containsExactly("2 0 left", "1 broken");
         assertThat(step(run, "Task_Ask?how=errors").findValuesAsText("exit")).containsExactly("1");
         assertThat(step(run, "Task_Ask?node=other").path("rows")).isEmpty();
@@ -66,10 +68,13 @@ interface StepCases extends TidyUpRuns {
             record(work, "probe " + number, 0, "");
         }
 
-        assertThat(step(run, "Task_Ask").findValuesAsText("line")).startsWith("probe 3").endsWith("probe 52");
+        assertThat(step(run, "Task_Ask").findValuesAsText("line"))
+                .startsWith("probe 3")
+                .endsWith("probe 52");
         assertThat(step(run, "Task_Ask").path("hasEarlier").asBoolean()).isTrue();
         assertThat(step(run, "Task_Ask?page=1").findValuesAsText("line")).containsExactly("probe 1", "probe 2");
-        assertThat(get("aude", "/runs/" + run + "/steps/Task_Ask?page=-1").statusCode()).isEqualTo(400);
+        assertThat(get("aude", "/runs/" + run + "/steps/Task_Ask?page=-1").statusCode())
+                .isEqualTo(400);
         assertThat(get("aude", "/runs/none/steps/Task_Ask").statusCode()).isEqualTo(404);
     }
 
@@ -77,13 +82,16 @@ interface StepCases extends TidyUpRuns {
     default void aResultIsServedOnlyUnderItsOwnRun() {
         String run = start("because");
         ResultRow row = new ResultRow("v1", "ovs-m1", true, "flushed", Map.of("disk", "db.raw"));
-        bean(StepResults.class).save(
-                workAt(run, "Task_Ask", "Task_Ask"),
-                new ResultTable("flush", "Flush", "1 of 1", List.of(ResultColumn.text("disk", "Disk")), List.of(row)));
+        bean(StepResults.class)
+                .save(
+                        workAt(run, "Task_Ask", "Task_Ask"),
+                        new ResultTable(
+                                "flush", "Flush", "1 of 1", List.of(ResultColumn.text("disk", "Disk")), List.of(row)));
 
         String path = "/results/" + live("aude", run).at("/results/0/no");
 
-        assertThat(json("aude", "/runs/" + run + path).at("/rows/0/cells/disk").asText()).isEqualTo("db.raw");
+        assertThat(json("aude", "/runs/" + run + path).at("/rows/0/cells/disk").asText())
+                .isEqualTo("db.raw");
         assertThat(get("aude", "/runs/" + start("another") + path).statusCode()).isEqualTo(404);
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.web;
 
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.task.Task;
@@ -141,7 +141,10 @@ public interface TidyUpRuns extends PageRequests {
                 """
                 insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round, created_at)
                 values (?, ?, ?, 'tidy-up', ?, 'sweep', 'olga', '{}', 'CLOSED', now(), 0, now())""",
-                id, run, task(run, task).getProcessInstanceId(), step);
+                id,
+                run,
+                task(run, task).getProcessInstanceId(),
+                step);
         return new Origin(run, id, step, "olga");
     }
 

@@ -78,7 +78,8 @@ public final class OneIdentity implements SamePerson {
     /** Returns why only an administrator may delete their own user, whose address would go with it. */
     public Optional<String> mayNotDeleteOwnUser() {
         return hasDirectoryAccounts()
-                ? Optional.of("With single sign-on, your user account identifies you. Ask an administrator to delete it.")
+                ? Optional.of(
+                        "With single sign-on, your user account identifies you. Ask an administrator to delete it.")
                 : Optional.empty();
     }
 

@@ -33,7 +33,10 @@ final class LabCommand implements Callable<Integer> {
     @Option(names = "--directory", paramLabel = "FOLDER", description = "Where the lab keeps its state. Default: lab.")
     private Path directory = Path.of("lab");
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The port of the lab's page, on loopback. Default: 8081.")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port of the lab's page, on loopback. Default: 8081.")
     private int port = 8081;
 
     @Option(names = "--pace", paramLabel = "FACTOR", description = "Multiplies the hosts' delays. Default: 1.0.")

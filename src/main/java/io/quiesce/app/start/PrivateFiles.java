@@ -49,7 +49,9 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
             }
         } catch (IOException | UnsupportedOperationException e) {
             String reason = e instanceof UnsupportedOperationException ? "this file system has none" : e.toString();
-            log.warn("Other users of this machine may read the database, because its permissions cannot be set: {}", reason);
+            log.warn(
+                    "Other users of this machine may read the database, because its permissions cannot be set: {}",
+                    reason);
         }
     }
 

@@ -103,7 +103,8 @@ final class DeliveryTries {
         }
         note(
                 queued,
-                "Could not notify %s: %s Attempt %d failed: %s.".formatted(queued.route(), sentence(queued), tries, why));
+                "Could not notify %s: %s Attempt %d failed: %s."
+                        .formatted(queued.route(), sentence(queued), tries, why));
     }
 
     private static String sentence(QueuedNotice queued) {

@@ -78,8 +78,8 @@ final class ApprovalInAdvance implements StandingApproval {
             return new NotCovered("No power failure is reported, or it may be over.");
         }
         if (!BatteryPolicy.isFresh(outage, clock.instant()) && !hasBegun(outage)) {
-            return new NotCovered("No power failure has been reported since %s."
-                    .formatted(TimeFormat.text(outage.reportedAt())));
+            return new NotCovered(
+                    "No power failure has been reported since %s.".formatted(TimeFormat.text(outage.reportedAt())));
         }
         // leave two cases to people: a question that an editor added after the approval, and a changed plan
         Optional<StoredPlan> plan =
@@ -120,7 +120,8 @@ final class ApprovalInAdvance implements StandingApproval {
         String text = describe(approval);
         return accepted.isEmpty()
                 ? text
-                : Finding.abridged(text + " · Accepted on behalf of both: " + Finding.sentences(accepted, accepted.size()));
+                : Finding.abridged(
+                        text + " · Accepted on behalf of both: " + Finding.sentences(accepted, accepted.size()));
     }
 
     private static String describe(Approval approval) {

@@ -57,7 +57,11 @@ public final class ApprovalRequests {
                     "Approve an automatic shutdown on power failure?",
                     "Requested by %s. Valid until the end of %s. The backend nodes %s. %s Reason: %s"
                             .formatted(
-                                    person, lastDay, backend ? "are powered off too" : "stay on", ifNotReady.sentence(), reason),
+                                    person,
+                                    lastDay,
+                                    backend ? "are powered off too" : "stay on",
+                                    ifNotReady.sentence(),
+                                    reason),
                     "in-advance");
             record(no, person, "Requested");
         });
@@ -101,15 +105,15 @@ public final class ApprovalRequests {
     private void record(long no, String person, String verb) {
         Approval approval = approvals.find(no).orElseThrow();
         for (String cluster : approval.clusters()) {
-            audit.record(
-                    AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " an automatic shutdown on power failure")
-                            .withCluster(cluster)
-                            .withComment(approval.reason())
-                            .with("approval", no)
-                            .with("requestedBy", approval.askedBy())
-                            .with("until", approval.until())
-                            .with("backend", approval.backend())
-                            .with("ifNotReady", approval.ifNotReady().word()));
+            audit.record(AuditEvent.of(
+                            AuditKind.APPROVAL_IN_ADVANCE, person, verb + " an automatic shutdown on power failure")
+                    .withCluster(cluster)
+                    .withComment(approval.reason())
+                    .with("approval", no)
+                    .with("requestedBy", approval.askedBy())
+                    .with("until", approval.until())
+                    .with("backend", approval.backend())
+                    .with("ifNotReady", approval.ifNotReady().word()));
         }
     }
 

@@ -50,7 +50,8 @@ final class BatteryPolicy {
     static final String OVER = "The power was reported back. This report repeats an earlier one, and is ignored.";
     static final String IN_DOUBT =
             "The power may be back: the hosts have booted since the last report, or Quiesce was restarted long after it.";
-    private static final String STOPPED = "The shutdown for this power failure was stopped. A repeated report does not start another. Start one manually, or first report that the power is back.";
+    private static final String STOPPED =
+            "The shutdown for this power failure was stopped. A repeated report does not start another. Start one manually, or first report that the power is back.";
     private static final String SWITCHED_ON =
             "The cluster was shut down or restarted since the last report. Only a new report starts a shutdown.";
     private static final String ENDING =

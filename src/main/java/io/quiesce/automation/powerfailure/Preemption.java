@@ -98,10 +98,7 @@ final class Preemption {
                 end(each);
             }
         } catch (RuntimeException moved) {
-            log.warn(
-                    "the run {} could not be ended for a power failure; retrying: {}",
-                    each.run(),
-                    moved.toString());
+            log.warn("the run {} could not be ended for a power failure; retrying: {}", each.run(), moved.toString());
         }
         Stream.concat(
                         Stream.of(each.run()),
@@ -176,6 +173,7 @@ final class Preemption {
     }
 
     private static String reason(String reported, String person) {
-        return "Power failure on %s, reported by %s. Its shutdown takes priority over this run.".formatted(reported, person);
+        return "Power failure on %s, reported by %s. Its shutdown takes priority over this run."
+                .formatted(reported, person);
     }
 }

@@ -90,7 +90,8 @@ public record ClusterState(
     /** Returns the time of the first of the states that have shown this problem without a break. */
     public Instant since(CheckResult problem) {
         // states of earlier releases know a problem by the bare names of its nodes
-        return firstSeen.getOrDefault(key(problem), firstSeen.getOrDefault(key(problem, CheckResult.Item::name), checkedAt));
+        return firstSeen.getOrDefault(
+                key(problem), firstSeen.getOrDefault(key(problem, CheckResult.Item::name), checkedAt));
     }
 
     /** A problem stays the same while its check, its status and what it says of each node do. Numbers may change. */

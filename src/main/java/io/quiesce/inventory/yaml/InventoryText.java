@@ -33,7 +33,8 @@ final class InventoryText {
         try (InputStream input = Files.newInputStream(file)) {
             bytes = input.readNBytes(InventoryFile.MAX_BYTES + 1);
         } catch (NoSuchFileException missing) {
-            throw InventoryFaults.ofFile(file, "no such file", "an inventory; create one with 'quiesce init', or see inventory/sample.yml");
+            throw InventoryFaults.ofFile(
+                    file, "no such file", "an inventory; create one with 'quiesce init', or see inventory/sample.yml");
         } catch (IOException unreadable) {
             throw InventoryFaults.ofFile(
                     file, "cannot be read: " + unreadable, "a file that the user who runs Quiesce can read");

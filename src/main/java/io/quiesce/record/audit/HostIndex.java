@@ -31,7 +31,8 @@ public final class HostIndex {
     void add(AuditEntry event) {
         if (event.is(AuditKind.HOST_CHANGED) || event.is(AuditKind.HOST_POLLED)) {
             addChange(event.runId(), event.node());
-        } else if (event.category().equals(AuditCategory.DECISIONS.value()) && !event.runId().isEmpty()) {
+        } else if (event.category().equals(AuditCategory.DECISIONS.value())
+                && !event.runId().isEmpty()) {
             addDecision(event);
         }
     }
@@ -39,19 +40,26 @@ public final class HostIndex {
     /** Notes that a run has changed a host, and so has the series or site that started the run. */
     void addChange(String runId, String node) {
         String known = "select count(*) from audit_run_host where run_id = ? and node = ?";
-        if (runId.isEmpty() || jdbc.sql(known).params(runId, node).query(Long.class).single() > 0) {
+        if (runId.isEmpty()
+                || jdbc.sql(known).params(runId, node).query(Long.class).single() > 0) {
             return;
         }
-        jdbc.sql("insert into audit_run_host (run_id, node) values (?, ?)").params(runId, node).update();
+        jdbc.sql("insert into audit_run_host (run_id, node) values (?, ?)")
+                .params(runId, node)
+                .update();
         findStart(runId).ifPresent(start -> addChange(start.detail("parent"), node));
     }
 
     private void addDecision(AuditEntry decision) {
         AuditEntry start = findStart(decision.runId()).orElse(decision);
-        String sql = "select node from seen_node where cluster = ? union select node from audit_run_host where run_id = ?";
+        String sql =
+                "select node from seen_node where cluster = ? union select node from audit_run_host where run_id = ?";
         // the run of a site also changes the hosts of other clusters
         String runId = decision.cluster().equals(start.cluster()) ? decision.runId() : "";
-        Set<String> known = jdbc.sql(sql).params(decision.cluster(), runId).query(String.class).set();
+        Set<String> known = jdbc.sql(sql)
+                .params(decision.cluster(), runId)
+                .query(String.class)
+                .set();
         DecisionHosts hosts = DecisionHosts.of(decision, start, findForcedObjects(decision), known);
         hosts.named().forEach(node -> link(decision, node));
         if (hosts.coversRun()) {
@@ -71,7 +79,8 @@ public final class HostIndex {
 
     /** The event names only the first few objects with their nodes, but the run's record has the whole request. */
     private List<String> findForcedObjects(AuditEntry event) {
-        if (Stream.of(AuditKind.FORCE_REQUESTED, AuditKind.FORCED, AuditKind.FORCE_REFUSED).noneMatch(event::is)) {
+        if (Stream.of(AuditKind.FORCE_REQUESTED, AuditKind.FORCED, AuditKind.FORCE_REFUSED)
+                .noneMatch(event::is)) {
             return List.of();
         }
         String sql =
@@ -81,13 +90,19 @@ public final class HostIndex {
         String requestedAt = event.detail("requestedAt");
         List<String> objects = new ArrayList<>();
         // the time of a decision is rounded, and that of an event is truncated
-        jdbc.sql(sql).params(event.runId(), event.at().plusMillis(1).atOffset(ZoneOffset.UTC))
-                .query(ForceRow.class).list().stream()
-                .filter(row -> requestedAt.isEmpty() || requestedAt.equals(row.decidedAt().toString()))
+        jdbc
+                .sql(sql)
+                .params(event.runId(), event.at().plusMillis(1).atOffset(ZoneOffset.UTC))
+                .query(ForceRow.class)
+                .list()
+                .stream()
+                .filter(row -> requestedAt.isEmpty()
+                        || requestedAt.equals(row.decidedAt().toString()))
                 .findFirst()
                 .flatMap(row -> Json.parse(row.forceRequest()))
-                .ifPresent(request -> request.path("what").forEach(object ->
-                        objects.add(object.path("node").asText("") + " " + object.path("what").asText(""))));
+                .ifPresent(request -> request.path("what")
+                        .forEach(object -> objects.add(object.path("node").asText("") + " "
+                                + object.path("what").asText(""))));
         return objects;
     }
 

@@ -32,8 +32,13 @@ final class HostsOfEarlierEvents extends BaseJavaMigration {
             index.addChange(row.getString(1), row.getString(2));
         });
         // one by one, since PostgreSQL's driver would hold all rows in memory
-        for (long no : jdbc.sql("select no from audit_event where category = 'decisions'").query(Long.class).list()) {
-            index.add(jdbc.sql("select * from audit_event where no = ?").param(no).query(AuditEntry::read).single());
+        for (long no : jdbc.sql("select no from audit_event where category = 'decisions'")
+                .query(Long.class)
+                .list()) {
+            index.add(jdbc.sql("select * from audit_event where no = ?")
+                    .param(no)
+                    .query(AuditEntry::read)
+                    .single());
         }
     }
 }

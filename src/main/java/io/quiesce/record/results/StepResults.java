@@ -54,7 +54,9 @@ public final class StepResults {
 
     /** Returns the rows of the run's open result of this kind; none if it has no such result. */
     public List<ResultRow> findOpenRows(String runId, String kind) {
-        return findOpen(runId, kind::equals).flatMap(header -> withRows(header).rows().stream()).toList();
+        return findOpen(runId, kind::equals)
+                .flatMap(header -> withRows(header).rows().stream())
+                .toList();
     }
 
     private Stream<ResultSummary> findOpen(String runId, Predicate<String> kinds) {
@@ -68,7 +70,10 @@ public final class StepResults {
 
     private void close(String runId, long no, String person) {
         transcript.write(() -> {
-            if (jdbc.sql("update step_result set closed = true where no = ? and not closed").param(no).update() > 0) {
+            if (jdbc.sql("update step_result set closed = true where no = ? and not closed")
+                            .param(no)
+                            .update()
+                    > 0) {
                 ResultEvents.from(find(runId, no).orElseThrow(), person)
                         .forEach(event -> audit.record(event.withRun(runId)));
             }

@@ -297,7 +297,8 @@ public final class Transcript {
     }
 
     private static String timedOutDetail(TimedOut timedOut, boolean isCancelled) {
-        String after = isCancelled ? CANCELLED : "no answer within " + timedOut.after().toMillis() + " ms";
+        String after =
+                isCancelled ? CANCELLED : "no answer within " + timedOut.after().toMillis() + " ms";
         return timedOut.left() < 0 ? after : after + "; " + timedOut.left() + " processes left after the kill";
     }
 

@@ -57,7 +57,8 @@ record ActLaunch(Command command, boolean sudo) {
             return new Exited(0, Output.EMPTY, Output.EMPTY);
         }
         if (reply.ending() instanceof ExecEnding.ChannelBroken broken) {
-            return unknownEffect(reply, "the connection was lost %s (%s)".formatted(momentOfBreak(status), broken.why()));
+            return unknownEffect(
+                    reply, "the connection was lost %s (%s)".formatted(momentOfBreak(status), broken.why()));
         }
         if (reply.isRunning() || status instanceof LaunchReply.ActLaunched) {
             return stillRunning(reply);

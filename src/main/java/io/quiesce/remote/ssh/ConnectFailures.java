@@ -73,7 +73,8 @@ final class ConnectFailures {
         String what =
                 switch (reason) {
                     case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
-                    case LOGIN_REFUSED -> "%s refused the login of '" + endpoint.user().replace("%", "%%") + "'";
+                    case LOGIN_REFUSED ->
+                        "%s refused the login of '" + endpoint.user().replace("%", "%%") + "'";
                     case THROTTLED ->
                         "%s is running, but its sshd rejects Quiesce because of PerSourcePenalties or MaxStartups";
                     case UNREACHABLE -> "%s cannot be reached";

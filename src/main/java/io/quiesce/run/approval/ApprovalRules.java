@@ -65,8 +65,9 @@ public record ApprovalRules(boolean secondPerson, List<Reservation> reservations
      */
     public Optional<String> editorPlanRefusal(String clusterOrSite) {
         if (secondPerson) {
-            return Optional.of("%s requires a second person, so editors cannot start a plan-only run there. Ask an operator."
-                    .formatted(clusterOrSite));
+            return Optional.of(
+                    "%s requires a second person, so editors cannot start a plan-only run there. Ask an operator."
+                            .formatted(clusterOrSite));
         }
         return refusal(ClusterRight.START, TIMER_GROUPS)
                 .map(why -> why + " Editors can start a plan-only run only if approval.start includes 'timer'.");

@@ -1,8 +1,5 @@
 package io.quiesce.run.changes;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
@@ -20,9 +17,12 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -165,7 +165,8 @@ public final class OpenChanges implements NeededRuns {
     private List<Entry> entries(String cluster, boolean inInventory) {
         String sql =
                 "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
-        return listed(cluster, jdbc.sql(sql).param(cluster).query(OpenChanges::read).list(), inInventory);
+        return listed(
+                cluster, jdbc.sql(sql).param(cluster).query(OpenChanges::read).list(), inInventory);
     }
 
     /** Returns the {@link #entries} of all clusters with one query. */
@@ -173,7 +174,9 @@ public final class OpenChanges implements NeededRuns {
         Map<String, List<Entry>> byCluster = new HashMap<>();
         jdbc.sql("select * from open_change where closed_at is null order by opened_at desc, node, name")
                 .query(row -> {
-                    byCluster.computeIfAbsent(row.getString("cluster"), any -> new ArrayList<>()).add(read(row, 0));
+                    byCluster
+                            .computeIfAbsent(row.getString("cluster"), any -> new ArrayList<>())
+                            .add(read(row, 0));
                 });
         byCluster.replaceAll((cluster, stored) -> listed(cluster, stored, true));
         return byCluster;

@@ -43,7 +43,8 @@ record FailureWords(String headline, String advice) {
             case "step.reboot-not-requested" -> "The reboot command is sent again.";
             case "step.other-machine" ->
                 "Quiesce checks again which host answers, and continues only if it is the right one.";
-            case "step.timed-out" -> "The timeout starts over. A command that is still running is not started a second time.";
+            case "step.timed-out" ->
+                "The timeout starts over. A command that is still running is not started a second time.";
             case "step.unexpected-reboot" ->
                 "You accept the reboot. Quiesce checks the state again, and continues with the plan.";
             case "series.child-not-done", "series.child-not-started" ->
@@ -109,12 +110,10 @@ record FailureWords(String headline, String advice) {
                         "The command may have taken effect. Choose Retry when SSH works again: Quiesce checks the node first.");
             case "step.timed-out" ->
                 new FailureWords(
-                        step + " timed out" + where,
-                        "Check whether it is slow or hung. Retry restarts the timeout.");
+                        step + " timed out" + where, "Check whether it is slow or hung. Retry restarts the timeout.");
             case "step.check-failed" ->
                 new FailureWords(
-                        "the check " + step + " failed" + where,
-                        "Fix what the check reports, then choose Retry.");
+                        "the check " + step + " failed" + where, "Fix what the check reports, then choose Retry.");
             case "step.node-busy" ->
                 new FailureWords(
                         "something on " + who + " must not be interrupted", "Let it finish, then choose Retry.");

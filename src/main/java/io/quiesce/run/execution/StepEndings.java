@@ -70,7 +70,8 @@ final class StepEndings {
             // this work has no task in the diagram that could show an incident
             transcript.note(
                     item.runId(),
-                    "%s hit an internal error and needs attention (work %s): %s".formatted(item.step(), item.id(), problem));
+                    "%s hit an internal error and needs attention (work %s): %s"
+                            .formatted(item.step(), item.id(), problem));
         }
     }
 

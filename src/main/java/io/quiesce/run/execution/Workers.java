@@ -84,7 +84,8 @@ final class Workers implements SmartLifecycle {
             }
         } catch (RuntimeException e) {
             // the row is unchanged, and the next poll finds it again
-            log.warn("work {} was interrupted by the database and will be retried: {}", id, DatabaseTrouble.describe(e));
+            log.warn(
+                    "work {} was interrupted by the database and will be retried: {}", id, DatabaseTrouble.describe(e));
         } finally {
             flights.remove(id);
             if (flight.isCancelled()) {
@@ -157,7 +158,8 @@ final class Workers implements SmartLifecycle {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("some steps were still running at shutdown; another engine takes them over when the heartbeat expires");
+                log.warn(
+                        "some steps were still running at shutdown; another engine takes them over when the heartbeat expires");
             }
             flights.giveBack();
         } catch (InterruptedException e) {

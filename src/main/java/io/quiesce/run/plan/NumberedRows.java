@@ -25,7 +25,8 @@ public final class NumberedRows {
     }
 
     public void add(String node, @Nullable String role, StepKind kind, String what, @Nullable String command) {
-        rows.add(new PlanRow(number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command, step, false));
+        rows.add(new PlanRow(
+                number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command, step, false));
         isNumberUsed = true;
     }
 

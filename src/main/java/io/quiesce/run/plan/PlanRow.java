@@ -48,8 +48,16 @@ public record PlanRow(
     /** Returns one row for each act, numbered from 1. */
     public static List<PlanRow> numbered(List<PlannedAct> acts) {
         List<PlanRow> rows = new ArrayList<>();
-        acts.forEach(act ->
-                rows.add(new PlanRow(rows.size() + 1, act.where(), null, act.what(), act.kind(), null, act.command(), act.step(), act.irreversible())));
+        acts.forEach(act -> rows.add(new PlanRow(
+                rows.size() + 1,
+                act.where(),
+                null,
+                act.what(),
+                act.kind(),
+                null,
+                act.command(),
+                act.step(),
+                act.irreversible())));
         return List.copyOf(rows);
     }
 }

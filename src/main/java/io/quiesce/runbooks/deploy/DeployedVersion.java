@@ -9,7 +9,14 @@ import java.time.Instant;
  * @param person who deployed it; empty if Quiesce did
  */
 public record DeployedVersion(
-        String definitionId, String runbook, String name, int number, String deploymentId, Instant deployedAt, String source, String person) {
+        String definitionId,
+        String runbook,
+        String name,
+        int number,
+        String deploymentId,
+        Instant deployedAt,
+        String source,
+        String person) {
 
     /** A client can name any source, so that alone proves nothing. */
     boolean cameThrough(Door door) {

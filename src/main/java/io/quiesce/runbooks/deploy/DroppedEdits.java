@@ -28,7 +28,10 @@ record DroppedEdits(FileSet sent, FileSet completed, boolean isWhole) {
     }
 
     private Optional<Violation> violation(String runbook, RunbookFile file) {
-        if (completed.find(file.kind(), file.id()).filter(supplied -> RunbookContent.hasText(file, supplied.text())).isPresent()) {
+        if (completed
+                .find(file.kind(), file.id())
+                .filter(supplied -> RunbookContent.hasText(file, supplied.text()))
+                .isPresent()) {
             return Optional.empty();
         }
         boolean isUsed = completed.wouldUse(file);

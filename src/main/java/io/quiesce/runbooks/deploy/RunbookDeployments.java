@@ -141,7 +141,10 @@ final class RunbookDeployments {
             return false;
         }
         if (door == Door.SHIPPED && wouldUpgradeDropEdit(runbook)) {
-            log.warn("The shipped runbook {} has changed, but the edited version stays in use. Review it at /runbooks/{}.", runbook.id(), runbook.id());
+            log.warn(
+                    "The shipped runbook {} has changed, but the edited version stays in use. Review it at /runbooks/{}.",
+                    runbook.id(),
+                    runbook.id());
             return false;
         }
         if (before.isEmpty()) {

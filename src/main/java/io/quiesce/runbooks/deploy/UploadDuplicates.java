@@ -47,7 +47,8 @@ public final class UploadDuplicates implements DeploymentHandler {
     private boolean isStale(DeployedFile deployed, List<String> runbooks) {
         String text = deployed.file().text();
         return deployed.status() == DeployedFile.Status.OUTDATED
-                || (deployed.file().kind() == FileKind.FORM && !startForms.filled(text, runbooks).equals(text));
+                || (deployed.file().kind() == FileKind.FORM
+                        && !startForms.filled(text, runbooks).equals(text));
     }
 
     @Override

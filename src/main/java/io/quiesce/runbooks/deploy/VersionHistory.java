@@ -47,8 +47,14 @@ public final class VersionHistory {
         return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS, EngineViews.DEPLOYMENTS, limit))
                 .params(runbook, number)
                 .query((row, index) -> new DeployedVersion(
-                        row.getString(1), runbook, row.getString(2), row.getInt(3), row.getString(4),
-                        row.getTimestamp(5).toInstant(), row.getString(6), row.getString(7)))
+                        row.getString(1),
+                        runbook,
+                        row.getString(2),
+                        row.getInt(3),
+                        row.getString(4),
+                        row.getTimestamp(5).toInstant(),
+                        row.getString(6),
+                        row.getString(7)))
                 .list();
     }
 
@@ -72,13 +78,15 @@ public final class VersionHistory {
             return new FileSet(findResources(version.deploymentId()))
                     .usedBy(version.runbook()).stream()
                             .map(file -> new DeployedFile(
-                                    file, RunbookContent.isInJar(file) ? Status.SHIPPED : compare(file, originals.obtain())))
+                                    file,
+                                    RunbookContent.isInJar(file) ? Status.SHIPPED : compare(file, originals.obtain())))
                             .toList();
         });
     }
 
     Map<String, FileText> findResources(String deploymentId) {
-        return jdbc.sql("select name, content from %s r where deployment = ?".formatted(EngineViews.RESOURCES))
+        return jdbc
+                .sql("select name, content from %s r where deployment = ?".formatted(EngineViews.RESOURCES))
                 .param(deploymentId)
                 .query((row, index) -> Map.entry(row.getString(1), FileText.of(row.getBytes(2))))
                 .list()
@@ -105,7 +113,8 @@ public final class VersionHistory {
                 select content from %s r
                 where name = ? and deployment in (select id from %s d where source = ? and person is null)""";
         String name = (file.kind() == FileKind.FORM ? "forms/" : ScriptFiles.PLACE) + file.path();
-        try (Stream<String> texts = jdbc.sql(sql.formatted(EngineViews.RESOURCES, EngineViews.DEPLOYMENTS))
+        try (Stream<String> texts = jdbc
+                .sql(sql.formatted(EngineViews.RESOURCES, EngineViews.DEPLOYMENTS))
                 .params(name, Door.SHIPPED.source())
                 .query((row, index) -> FileText.of(row.getBytes(1)).text())
                 .stream()) {

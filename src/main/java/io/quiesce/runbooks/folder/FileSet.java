@@ -48,15 +48,23 @@ public final class FileSet {
 
     /** Returns the ids of the processes that are runbooks, as opposed to phases. */
     public List<String> runbooks() {
-        return outlines.values().stream().filter(process -> process.isExecutable() && process.isStartable()).map(Outline::id).toList();
+        return outlines.values().stream()
+                .filter(process -> process.isExecutable() && process.isStartable())
+                .map(Outline::id)
+                .toList();
     }
 
     public Optional<RunbookFile> find(FileKind kind, String id) {
         return switch (kind) {
             case DIAGRAM -> Optional.ofNullable(diagrams.get(id));
             case FORM -> Optional.ofNullable(forms.get(id));
-            case OTHER -> scripts.fileOf(id)
-                    .map(name -> new RunbookFile(kind, id, name, Objects.requireNonNull(files.get(name)).text()));
+            case OTHER ->
+                scripts.fileOf(id)
+                        .map(name -> new RunbookFile(
+                                kind,
+                                id,
+                                name,
+                                Objects.requireNonNull(files.get(name)).text()));
         };
     }
 
@@ -102,7 +110,9 @@ public final class FileSet {
                 open.addAll(process.calls());
             }
         }
-        formIds.forEach(id -> find(FileKind.FORM, id).or(() -> fallback.find(FileKind.FORM, id)).ifPresent(found::add));
+        formIds.forEach(id -> find(FileKind.FORM, id)
+                .or(() -> fallback.find(FileKind.FORM, id))
+                .ifPresent(found::add));
         return found;
     }
 }

@@ -61,7 +61,9 @@ public final class ShippedFiles {
             add.accept(ScriptFiles.PLACE, stack.diagrams());
             add.accept("forms/", stack.forms());
         }
-        add.accept(ScriptFiles.PLACE, ProcessFiles.among(readDiagrams().texts(), processes).diagrams());
+        add.accept(
+                ScriptFiles.PLACE,
+                ProcessFiles.among(readDiagrams().texts(), processes).diagrams());
         add.accept("forms/", readForms().texts());
         add.accept(ScriptFiles.PLACE, scripts);
         return new FileSet(all);

@@ -221,7 +221,8 @@ public final class DecisionCheck {
         if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     runId,
-                    "The question '%s' closed by itself: the run continues without an answer.".formatted(task.getName()));
+                    "The question '%s' closed by itself: the run continues without an answer."
+                            .formatted(task.getName()));
         }
     }
 

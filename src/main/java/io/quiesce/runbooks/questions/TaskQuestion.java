@@ -36,7 +36,8 @@ public record TaskQuestion(
         fields = List.copyOf(fields);
     }
 
-    static TaskQuestion of(String question, AskedForm form, List<OfferedChoice> choices, Optional<String> refusal, String help) {
+    static TaskQuestion of(
+            String question, AskedForm form, List<OfferedChoice> choices, Optional<String> refusal, String help) {
         return new TaskQuestion(
                 question,
                 refusal.isEmpty(),

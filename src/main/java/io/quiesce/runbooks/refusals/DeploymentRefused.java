@@ -37,9 +37,8 @@ public final class DeploymentRefused extends ParseException {
 
     private static String message(List<Violation> violations) {
         List<DeploymentFault> faults = DeploymentFault.behind(violations);
-        StringBuilder message =
-                new StringBuilder("Deployment refused; the current version stays in use. %s:"
-                        .formatted(faults.size() == 1 ? "1 problem" : faults.size() + " problems"));
+        StringBuilder message = new StringBuilder("Deployment refused; the current version stays in use. %s:"
+                .formatted(faults.size() == 1 ? "1 problem" : faults.size() + " problems"));
         faults.forEach(fault -> message.append('\n').append(fault.sentence()));
         return message.append("\nThe rules are explained at /manual/reference/rules.")
                 .toString();

@@ -64,7 +64,8 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
         Optional<String> editor =
                 editors.stream().filter(login -> same.isSame(login, person)).findFirst();
         if (editor.isPresent()) {
-            return editor.map("The release must come from someone other than %s, who deployed this version."::formatted);
+            return editor.map(
+                    "The release must come from someone other than %s, who deployed this version."::formatted);
         }
         return other(person, same).isPresent()
                 ? Optional.empty()

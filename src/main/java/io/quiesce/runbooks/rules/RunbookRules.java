@@ -149,7 +149,7 @@ public final class RunbookRules implements DeploymentRules {
             case LIMIT_EXCEEDED -> Stream.empty();
             // EngineFaults needs the engine's parser
             case REFUSED_BY_ENGINE -> Stream.empty();
-                // DroppedEdits needs the current version
+            // DroppedEdits needs the current version
             case EDITED_FILE_MISSING -> Stream.empty();
         };
     }

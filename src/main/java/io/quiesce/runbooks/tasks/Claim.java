@@ -44,8 +44,8 @@ final class Claim extends ClaimTaskCmd {
                     .formatted(person, claimant));
         }
         if (assignee != null && !assignee.equals(person)) {
-            return Optional.of(
-                    "%s has claimed this task. Anyone who may answer it can take it over from %1$s.".formatted(assignee));
+            return Optional.of("%s has claimed this task. Anyone who may answer it can take it over from %1$s."
+                    .formatted(assignee));
         }
         return Optional.empty();
     }

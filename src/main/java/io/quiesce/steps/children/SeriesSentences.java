@@ -97,7 +97,8 @@ final class SeriesSentences {
                 : Failure.of(
                         SeriesFailureReason.CHILD_NOT_DONE,
                         step,
-                        "The run for %s did not complete. %s%s".formatted(turn.name(), howItEnded, stillInEffect(open)));
+                        "The run for %s did not complete. %s%s"
+                                .formatted(turn.name(), howItEnded, stillInEffect(open)));
         return failure.onNodes(turn.turn().nodes())
                 .skippedBy("%s stays as it is now, and the series continues with the next %s."
                         .formatted(

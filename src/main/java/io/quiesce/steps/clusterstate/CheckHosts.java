@@ -27,10 +27,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check hosts",
         keywords = {"status", "state"},
-        text =
-                "For a status runbook. Finds out which hosts answer, all at the same time. An unreachable host counts"
-                        + " as off only if its BMC says so, or if a run shut it down. Later checks do not wait for"
-                        + " unreachable hosts. A host with a needed line is also asked whether it needs a reboot.",
+        text = "For a status runbook. Finds out which hosts answer, all at the same time. An unreachable host counts"
+                + " as off only if its BMC says so, or if a run shut it down. Later checks do not wait for"
+                + " unreachable hosts. A host with a needed line is also asked whether it needs a reboot.",
         parts = RestartRemedy.class,
         inputs = {
             @Described.Input(

@@ -30,8 +30,9 @@ final class HealthBaselines {
                 context.runId(), key(group), health.stream().map(Json::write).toList());
         health.stream()
                 .filter(result -> result.status() != CheckStatus.OK)
-                .forEach(result -> context.note("After the drain, the run stops only if the health of %s gets worse than this: %s"
-                        .formatted(result.subject(), result.sentence())));
+                .forEach(result ->
+                        context.note("After the drain, the run stops only if the health of %s gets worse than this: %s"
+                                .formatted(result.subject(), result.sentence())));
     }
 
     /** No placeholder can have this name. */

@@ -45,7 +45,13 @@ record DrainView(
 
     private static final int NAMED_NODES = 6;
 
-    static DrainView of(String name, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows, Duration stallLimit) {
+    static DrainView of(
+            String name,
+            String title,
+            DrainProgress progress,
+            Outlook outlook,
+            List<DrainRow> rows,
+            Duration stallLimit) {
         Sample latest = progress.latest();
         boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";

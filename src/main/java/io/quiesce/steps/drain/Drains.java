@@ -154,8 +154,7 @@ public final class Drains {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
-    private Outcome outcome(
-            String drain, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    private Outcome outcome(String drain, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         DrainVerdict verdict = progress.verdict();
         return Outcome.done(
                 Map.of(

@@ -38,8 +38,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class CommandTurns {
 
-    private static final String LEFT_ALONE =
-            "The command was not sent to these nodes, nor to any remaining node.";
+    private static final String LEFT_ALONE = "The command was not sent to these nodes, nor to any remaining node.";
     private static final String NOT_SENT_TO_OTHERS = " It was not sent to the remaining nodes.";
 
     private final RunValues values;

@@ -25,9 +25,7 @@ final class ActsThatStay {
                 .map(DrawnRow::step)
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return steps.isEmpty()
-                ? Optional.empty()
-                : Optional.of("These steps are not rolled back: %s".formatted(steps));
+        return steps.isEmpty() ? Optional.empty() : Optional.of("These steps are not rolled back: %s".formatted(steps));
     }
 
     /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */

@@ -86,8 +86,9 @@ final class CleanUpRun implements Step {
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
     private Outcome waitFor(List<String> goingOff, StepContext context) {
         if (context.round() == 0) {
-            context.note("This run has just sent a shutdown to %s, which cannot be cancelled. Waiting for it to complete."
-                    .formatted(String.join(", ", goingOff)));
+            context.note(
+                    "This run has just sent a shutdown to %s, which cannot be cancelled. Waiting for it to complete."
+                            .formatted(String.join(", ", goingOff)));
         }
         return Outcome.again(Pauses.after(context.waited(), PAUSE, MAX_PAUSE));
     }

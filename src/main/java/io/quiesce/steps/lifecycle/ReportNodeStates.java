@@ -29,9 +29,7 @@ import org.springframework.stereotype.Component;
         text = "Notes in the run whether each node is up, down or unknown.",
         sets = {
             @Described.Sets(name = "nodeStates", text = "the state of each node, by its name"),
-            @Described.Sets(
-                    name = "mayBeOff",
-                    text = "true if a node that the run has shut down no longer answers")
+            @Described.Sets(name = "mayBeOff", text = "true if a node that the run has shut down no longer answers")
         },
         raisesStepFailed = false)
 @Component

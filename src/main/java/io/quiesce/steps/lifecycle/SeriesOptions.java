@@ -120,9 +120,8 @@ public record SeriesOptions(Map<String, String> settings) {
                 .or(() -> batchBy()
                         .filter(fact -> cluster.nodes().stream()
                                 .noneMatch(node -> node.facts().containsKey(fact)))
-                        .map(fact ->
-                                "%s is '%s', expected a fact that the nodes of %s have in the inventory."
-                                        .formatted(StartFields.label("batchBy"), fact, cluster.name())));
+                        .map(fact -> "%s is '%s', expected a fact that the nodes of %s have in the inventory."
+                                .formatted(StartFields.label("batchBy"), fact, cluster.name())));
     }
 
     private Optional<String> setting(String name) {
@@ -135,9 +134,8 @@ public record SeriesOptions(Map<String, String> settings) {
 
     private static String checkedNodes(String value) {
         if (value.length() > MAX_NODES_TEXT) {
-            throw RequestRefused.wrong(
-                    "%s has %d characters, expected at most %d. Name roles instead."
-                            .formatted(StartFields.label("onlyNodes"), value.length(), MAX_NODES_TEXT));
+            throw RequestRefused.wrong("%s has %d characters, expected at most %d. Name roles instead."
+                    .formatted(StartFields.label("onlyNodes"), value.length(), MAX_NODES_TEXT));
         }
         return value;
     }
@@ -147,8 +145,8 @@ public record SeriesOptions(Map<String, String> settings) {
                 ? value
                 : WrittenDuration.parse(value)
                         .filter(pause -> !pause.isNegative() && pause.compareTo(MAX_PAUSE) <= 0)
-                        .orElseThrow(() -> RequestRefused.wrong(
-                                "%s is '%s', expected a time such as 10 minutes, of at most 1 day."
+                        .orElseThrow(() ->
+                                RequestRefused.wrong("%s is '%s', expected a time such as 10 minutes, of at most 1 day."
                                         .formatted(StartFields.label("pauseBetween"), value)))
                         .toString();
     }

@@ -59,7 +59,8 @@ final class StartRights {
                 && !readOnly.equals(Optional.of(ReadOnlyRun.Kind.STATUS))
                 && !starter.name().equals(Starter.SCHEDULE)
                 && !starter.name().equals(Starter.QUIESCE)) {
-            Collection<String> groups = starter.name().equals(Starter.TIMER) ? ApprovalRules.TIMER_GROUPS : starter.groups();
+            Collection<String> groups =
+                    starter.name().equals(Starter.TIMER) ? ApprovalRules.TIMER_GROUPS : starter.groups();
             rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
                 throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
             });

@@ -75,8 +75,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         List<String> nodes = nodes();
         int length = node().orElse("").length();
         if (length > MAX_NODES) {
-            return Optional.of(
-                    "The field 'node' has %d characters, expected at most %d.".formatted(length, MAX_NODES));
+            return Optional.of("The field 'node' has %d characters, expected at most %d.".formatted(length, MAX_NODES));
         }
         if (nodes.size() > 1 && !takesBatches) {
             return Optional.of("The field 'node' is '%s', but the runbook '%s' takes only one node."

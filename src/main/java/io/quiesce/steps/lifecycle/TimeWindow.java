@@ -33,18 +33,21 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
     static TimeWindow of(String notBefore, String notAfter, Instant now) {
         Instant start = read(WaitingRun.NOT_BEFORE, notBefore, now);
         if (start.isBefore(now) || start.isAfter(now.plus(MAX_AHEAD))) {
-            throw RequestRefused.wrong(
-                    "%s is '%s', which is %s. Expected a time within the next %d days; it is %s now."
-                            .formatted(StartFields.label("notBefore"), notBefore, TimeFormat.text(start), MAX_AHEAD.toDays(), TimeFormat.text(now)));
+            throw RequestRefused.wrong("%s is '%s', which is %s. Expected a time within the next %d days; it is %s now."
+                    .formatted(
+                            StartFields.label("notBefore"),
+                            notBefore,
+                            TimeFormat.text(start),
+                            MAX_AHEAD.toDays(),
+                            TimeFormat.text(now)));
         }
         Optional<Instant> end = Optional.of(notAfter)
                 .filter(text -> !text.isEmpty())
                 .map(text -> read(SeriesOptions.NOT_AFTER, text, start));
         if (end.filter(time -> !time.isAfter(start) || time.isAfter(start.plus(MAX_AHEAD)))
                 .isPresent()) {
-            throw RequestRefused.wrong(
-                    "%s is '%s', expected a time within %d days after the start, which is %s."
-                            .formatted(StartFields.label("notAfter"), notAfter, MAX_AHEAD.toDays(), TimeFormat.text(start)));
+            throw RequestRefused.wrong("%s is '%s', expected a time within %d days after the start, which is %s."
+                    .formatted(StartFields.label("notAfter"), notAfter, MAX_AHEAD.toDays(), TimeFormat.text(start)));
         }
         return new TimeWindow(start, end);
     }

@@ -178,7 +178,9 @@ final class RenewOldPlan implements Step {
         }
         String verdict = verdict(
                 agreed,
-                waited.isPresent() ? "made before the scheduled start" : "older than " + Durations.text(settings.freshFor()),
+                waited.isPresent()
+                        ? "made before the scheduled start"
+                        : "older than " + Durations.text(settings.freshFor()),
                 changes.size());
         if (changes.isEmpty()) {
             plans.approve(runId, agreed.by());

@@ -29,7 +29,8 @@ import org.springframework.stereotype.Component;
 final class AfterBoot {
 
     private static final String ACCEPTING = "The nodes are accepted as they are now, and return to service.";
-    private static final String UNCHECKED = "The run continues without knowing whether these nodes have booted correctly.";
+    private static final String UNCHECKED =
+            "The run continues without knowing whether these nodes have booted correctly.";
     private static final int MAX_NAMED = 20;
 
     private final NodeReboots reboots;

@@ -12,9 +12,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check for skipped steps",
         keywords = {"outcome", "result"},
-        text =
-                "Finds out whether people have skipped a failed step, a check or a wait in this run. Place it before"
-                        + " the end that tells a series to continue.",
+        text = "Finds out whether people have skipped a failed step, a check or a wait in this run. Place it before"
+                + " the end that tells a series to continue.",
         sets = @Described.Sets(name = "stepsSkipped", text = "true if a person has skipped a failure or a wait"),
         raisesStepFailed = false)
 @Component

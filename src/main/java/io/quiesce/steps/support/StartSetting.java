@@ -41,9 +41,8 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
 
     private static String drainLimit(String value) {
         Duration limit = WrittenDuration.parse(value.strip())
-                .orElseThrow(() -> RequestRefused.wrong(
-                        "%s is '%s', expected a time such as 30 minutes, 2h or 1:30."
-                                .formatted(StartFields.label("drainLimit"), value)));
+                .orElseThrow(() -> RequestRefused.wrong("%s is '%s', expected a time such as 30 minutes, 2h or 1:30."
+                        .formatted(StartFields.label("drainLimit"), value)));
         if (limit.isNegative() || limit.isZero() || limit.compareTo(MAX_DRAIN_LIMIT) > 0) {
             throw RequestRefused.wrong("%s is '%s', expected 1 second to %d days."
                     .formatted(StartFields.label("drainLimit"), value, MAX_DRAIN_LIMIT.toDays()));

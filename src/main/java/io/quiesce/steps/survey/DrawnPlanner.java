@@ -82,7 +82,8 @@ public final class DrawnPlanner {
                 .map(DrawnAct::bean)
                 .filter(bean -> !SharedSteps.isDrawnStep(bean))
                 .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
-        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "", List.of());
+        return new DrawnPlan(
+                planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "", List.of());
     }
 
     /** A copy of a runbook that is older than the hooks would reboot a node that is still in its load balancer. */
@@ -154,8 +155,7 @@ public final class DrawnPlanner {
             case SharedSteps.START_APPLICATIONS -> addStart(act);
             case SharedSteps.SHUT_DOWN_HOSTS ->
                 addCommand(act, disruption(act, "shut down", List.of()), PlannedPower.OFF);
-            case SharedSteps.SWITCH_ON_HOSTS ->
-                addCommand(act, new Sent("power on", List.of(), true), PlannedPower.ON);
+            case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, new Sent("power on", List.of(), true), PlannedPower.ON);
             case SharedSteps.PATCH_HOSTS ->
                 linesOf(act, RebootOption.PATCH)
                         .ifPresent(

@@ -36,6 +36,7 @@ record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
         String advice = seen.isOutOfReach()
                 ? "check it, and retry once it is off or answers; if it does not answer then, it counts as off"
                 : "make it reachable, or shut it down by hand and skip it";
-        return "the shutdown could not be sent, and the node does not count as off (%s): %s".formatted(seen.silence(), advice);
+        return "the shutdown could not be sent, and the node does not count as off (%s): %s"
+                .formatted(seen.silence(), advice);
     }
 }

@@ -66,6 +66,7 @@ final class WaitUntilHostsAnswer implements Step {
         waits.end(context, "nodes");
         return silent.isEmpty()
                 ? done
-                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes."));
+                : Outcome.failed(
+                        Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes."));
     }
 }

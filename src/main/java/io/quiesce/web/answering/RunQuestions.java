@@ -79,7 +79,8 @@ public final class RunQuestions {
         return open(runId, visitor).stream()
                 .filter(question -> question.task().equals(taskId))
                 .findFirst()
-                .orElseThrow(() -> RequestRefused.notNow("This question is already closed. Your answer was not recorded."));
+                .orElseThrow(
+                        () -> RequestRefused.notNow("This question is already closed. Your answer was not recorded."));
     }
 
     private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {

@@ -65,8 +65,8 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
 
     private static void check(String name, String value) {
         if (!KNOWN.contains(name)) {
-            throw RequestRefused.wrong(
-                    "'%s' is not a filter of the audit log. Expected one of: %s.".formatted(name, String.join(", ", KNOWN)));
+            throw RequestRefused.wrong("'%s' is not a filter of the audit log. Expected one of: %s."
+                    .formatted(name, String.join(", ", KNOWN)));
         }
         if (value.length() > MAX_LENGTH) {
             throw RequestRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));

@@ -25,7 +25,14 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
 
     /** Changes share a row if they agree in all that the row says about them. */
-    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed, boolean isPoll, String result) {}
+    private record Fold(
+            String runId,
+            String person,
+            String cluster,
+            LocalDate day,
+            boolean unsealed,
+            boolean isPoll,
+            String result) {}
 
     /**
      * @param entries newest first
@@ -53,7 +60,8 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         for (AuditEntry entry : entries) {
             LocalDate day = LocalDate.ofInstant(entry.at(), zone);
             AuditLine line = new AuditLine(entry, zone);
-            boolean isRoutine = entry.is(AuditKind.HOST_CHANGED) || line.isPoll() || (line.isEvidence() && !line.isProblem());
+            boolean isRoutine =
+                    entry.is(AuditKind.HOST_CHANGED) || line.isPoll() || (line.isEvidence() && !line.isProblem());
             Object key = isRoutine && !entry.forced()
                     ? new Fold(
                             entry.runId(),

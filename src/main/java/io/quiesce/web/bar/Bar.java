@@ -35,7 +35,11 @@ public record Bar(List<Link> pages, List<Link> applications) {
     static Bar of(Visitor visitor, Predicate<String> mayUse, long questions, String shown) {
         List<Link> pages = new ArrayList<>();
         if (visitor.has(Privilege.SEE_FRONT_PAGE)) {
-            pages.add(new Link(visitor.mayView() ? "Clusters" : "Home", "/", shown.equals("/") || shown.startsWith("/clusters/"), 0));
+            pages.add(new Link(
+                    visitor.mayView() ? "Clusters" : "Home",
+                    "/",
+                    shown.equals("/") || shown.startsWith("/clusters/"),
+                    0));
         }
         if (visitor.mayListRuns()) {
             pages.add(link("Runs", "/runs", shown, 0));

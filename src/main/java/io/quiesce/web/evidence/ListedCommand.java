@@ -40,7 +40,7 @@ public record ListedCommand(
 
     ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
         return new ListedCommand(
-                no, step, stepName, instance, node, kind, change, line, sentence, input, person, sent, ended, millis, outcome,
-                exit, cancelled, detail, out, err);
+                no, step, stepName, instance, node, kind, change, line, sentence, input, person, sent, ended, millis,
+                outcome, exit, cancelled, detail, out, err);
     }
 }

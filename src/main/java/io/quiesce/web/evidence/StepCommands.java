@@ -1,13 +1,13 @@
 package io.quiesce.web.evidence;
 
-import java.util.Objects;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.stream.Collectors;
-import java.util.function.UnaryOperator;
 import java.util.Comparator;
-import java.util.Set;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Lists the commands of one step of a runbook, including those of the phases that it calls. Thread-safe. */

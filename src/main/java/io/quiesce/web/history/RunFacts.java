@@ -1,10 +1,10 @@
 package io.quiesce.web.history;
 
-import io.quiesce.core.facts.RunEnding;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.Readiness.Answer;
+import io.quiesce.core.facts.RunEnding;
 import io.quiesce.run.row.RunState;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,16 +1,16 @@
 package io.quiesce.web.live;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.time.Instant;
-import java.util.Map;
-import java.util.List;
+import io.quiesce.core.facts.Caution;
+import io.quiesce.record.transcript.Cautions;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lease.Lease;
 import io.quiesce.run.lease.Leases;
-import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.record.transcript.Cautions;
-import io.quiesce.core.facts.Caution;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Reads what runs have left on all clusters, with a fixed number of queries. Thread-safe. */
@@ -36,7 +36,9 @@ public final class ClusterWarnings {
                 .filter(lease -> !ended.contains(lease.runId()))
                 .collect(Collectors.toMap(Lease::cluster, Lease::takenAt));
         return cluster -> new LeftBehind(
-                open.stream().filter(caution -> caution.cluster().equals(cluster)).toList(),
+                open.stream()
+                        .filter(caution -> caution.cluster().equals(cluster))
+                        .toList(),
                 entries.getOrDefault(cluster, List.of()).stream()
                         .filter(entry -> entry.since().isBefore(lockedAt.getOrDefault(cluster, Instant.MAX)))
                         .map(OpenChanges.Entry::change)

@@ -1,8 +1,7 @@
 package io.quiesce.web.live;
 
-import java.time.Instant;
-import io.quiesce.record.results.ResultSummary;
 import io.quiesce.core.api.FinalCheck;
+import io.quiesce.record.results.ResultSummary;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.evidence.CommandTally;
 import io.quiesce.web.evidence.DrainChart;
@@ -16,6 +15,7 @@ import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunInstance;
 import io.quiesce.web.turns.SeriesView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.quiesce.web.live;
 
-import io.quiesce.record.results.StepResults;
 import io.quiesce.core.api.FinalCheck;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.web.control.KeptReason;
 import io.quiesce.web.evidence.CommandQuery;
@@ -57,7 +57,9 @@ public final class RunReader {
             RunObstacles obstacles,
             SeriesViews series,
             PlatformTransactionManager transactions,
-            FinalChecks finalChecks, StepResults results, WholePlans plans) {
+            FinalChecks finalChecks,
+            StepResults results,
+            WholePlans plans) {
         this.plans = plans;
         this.results = results;
         this.runs = runs;

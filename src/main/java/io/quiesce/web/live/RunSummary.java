@@ -144,7 +144,9 @@ public record RunSummary(
         if (state != null) {
             return state.problems().isEmpty() ? NO_ACTION : "Fix the problems that the cluster's page lists.";
         }
-        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "No action needed for this run.";
+        return cluster.state() == null || cluster.state().problems().isEmpty()
+                ? todo
+                : "No action needed for this run.";
     }
 
     /** A later check has shown that the run's warning is over, and with it the debt of unflushed data. */
@@ -193,7 +195,8 @@ public record RunSummary(
     static RunSummary ofScheduled(RunFacts run, WaitingRun waiting) {
         String sentence = waiting.obstacle().isEmpty()
                 ? "%s: approved, and starts at %s.".formatted(run.place(), TimeFormat.text(waiting.notBefore()))
-                : "%s: waiting for the cluster lock until %s.".formatted(run.place(), TimeFormat.text(waiting.missedAt()));
+                : "%s: waiting for the cluster lock until %s."
+                        .formatted(run.place(), TimeFormat.text(waiting.missedAt()));
         String todo = waiting.obstacle().isEmpty()
                 ? "No action needed. Until then other runs may work on the cluster. Abort cancels this run."
                 : waiting.obstacle();

@@ -44,7 +44,9 @@ final class SeriesSummary {
         }
         if (current != null && current.asks()) {
             return new RunSummary(
-                    Tone.waits, "%s %s is waiting for an answer.".formatted(progress, current.turn()), RunSummary.ANSWER);
+                    Tone.waits,
+                    "%s %s is waiting for an answer.".formatted(progress, current.turn()),
+                    RunSummary.ANSWER);
         }
         if (isAborted) {
             String waits = current == null ? "" : " The run on %s is still ending.".formatted(current.turn());

@@ -24,7 +24,10 @@ public record ShownChange(
         return switch (kind) {
             case OpenChange.SHUTDOWN, OpenChange.REBOOT -> WAIT_OR_REBOOT;
             case OpenChange.PATCH, OpenChange.COMMAND -> "Wait until it has ended, then check the cluster again.";
-            default -> repair == null ? "Undo it by hand, then check the cluster again." : "Run “%s”.".formatted(repair.label());
+            default ->
+                repair == null
+                        ? "Undo it by hand, then check the cluster again."
+                        : "Run “%s”.".formatted(repair.label());
         };
     }
 }

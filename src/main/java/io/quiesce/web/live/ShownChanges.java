@@ -1,6 +1,5 @@
 package io.quiesce.web.live;
 
-import java.util.function.Function;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.changes.OpenChanges;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -44,7 +44,9 @@ public final class ShownChanges {
         }
         Set<String> own = new HashSet<>(Set.of(run.id()));
         children.ofParent(run.id()).forEach(child -> own.add(child.id()));
-        List<OpenChanges.Entry> listed = open.stream().filter(entry -> isLast || own.contains(entry.runId())).toList();
+        List<OpenChanges.Entry> listed = open.stream()
+                .filter(entry -> isLast || own.contains(entry.runId()))
+                .toList();
         return withRepairs(run.cluster(), listed, ends, entry -> run.id());
     }
 
@@ -55,7 +57,10 @@ public final class ShownChanges {
 
     /** @param reasonFrom gives the run whose reason the repair's form suggests */
     private List<ShownChange> withRepairs(
-            String cluster, List<OpenChanges.Entry> open, RunbookEnds ends, Function<OpenChanges.Entry, String> reasonFrom) {
+            String cluster,
+            List<OpenChanges.Entry> open,
+            RunbookEnds ends,
+            Function<OpenChanges.Entry, String> reasonFrom) {
         Map<String, RunFacts> makers = runs.factsById(open.stream().map(OpenChanges.Entry::runId));
         return open.stream()
                 // the first repair is the main button, and service comes before another reboot

@@ -1,18 +1,18 @@
 package io.quiesce.web.overview;
 
-import java.util.Objects;
 import io.quiesce.core.facts.Remedy;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import io.quiesce.web.control.StartButton;
-import io.quiesce.web.history.Tone;
-import io.quiesce.web.history.RunFacts;
-import io.quiesce.web.live.ShownState;
-import io.quiesce.web.live.ShownChange;
-import io.quiesce.inventory.Site;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Site;
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.Tone;
+import io.quiesce.web.live.ShownChange;
+import io.quiesce.web.live.ShownState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +47,18 @@ public record ClusterDetail(
     }
 
     public List<String> changesOn(String node) {
-        return changes.stream().filter(change -> change.node().equals(node)).map(ShownChange::phrase).toList();
+        return changes.stream()
+                .filter(change -> change.node().equals(node))
+                .map(ShownChange::phrase)
+                .toList();
     }
 
     /** Returns the runbook that repairs the state, or else one that undoes a change; empty while the cluster is locked. */
     public Optional<StartButton> remedy() {
         return Optional.ofNullable(row.button().start())
-                .or(() -> changes.stream().flatMap(change -> Stream.ofNullable(change.repair())).findFirst())
+                .or(() -> changes.stream()
+                        .flatMap(change -> Stream.ofNullable(change.repair()))
+                        .findFirst())
                 .filter(any -> row.cluster().use() == null);
     }
 }

@@ -1,8 +1,6 @@
 package io.quiesce.web.overview;
 
 import io.quiesce.web.live.LeftBehind;
-import io.quiesce.core.facts.Caution;
-import java.util.List;
 
 /** A cluster as the front page shows it. */
 record ClusterRow(ClusterNow cluster, Activity activity, MainButton button, StartMenu menu, LeftBehind left) {}

@@ -1,20 +1,12 @@
 package io.quiesce.web.overview;
 
-import java.util.Optional;
-import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.inventory.Site;
-import io.quiesce.inventory.Cluster;
-import org.jspecify.annotations.Nullable;
-import io.quiesce.web.live.ShownChanges;
-import java.util.function.Function;
-import io.quiesce.web.live.LeftBehind;
-import io.quiesce.web.live.ClusterWarnings;
 import io.quiesce.automation.status.ClusterStatus;
-import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Cautions;
+import io.quiesce.inventory.Site;
 import io.quiesce.run.lease.WaitingRun;
 import io.quiesce.run.lease.WaitingRuns;
 import io.quiesce.run.plan.Plans;
@@ -24,6 +16,9 @@ import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.live.ClusterWarnings;
+import io.quiesce.web.live.LeftBehind;
+import io.quiesce.web.live.ShownChanges;
 import io.quiesce.web.overview.LongestWaits.AskingRun;
 import io.quiesce.web.overview.LongestWaits.RunWithIncident;
 import io.quiesce.web.search.RunQuery;
@@ -36,8 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -93,7 +90,9 @@ public final class Overview {
             Inventory inventory,
             InventoryNotices notices,
             WaitingRuns waitingRuns,
-            Plans plans, ShownChanges changes, RunTones tones) {
+            Plans plans,
+            ShownChanges changes,
+            RunTones tones) {
         this.tones = tones;
         this.changes = changes;
         this.states = states;
@@ -173,7 +172,9 @@ public final class Overview {
                 .findFirst()
                 .orElseThrow(() -> RequestRefused.unknown("cluster", name));
         List<RunFacts> recent = runs.facts(search.all(RunQuery.of(Map.of("cluster", name), zone), AT_FIRST));
-        Optional<Site> site = inventory.sites().stream().filter(each -> each.clusters().contains(name)).findFirst();
+        Optional<Site> site = inventory.sites().stream()
+                .filter(each -> each.clusters().contains(name))
+                .findFirst();
         List<String> places = List.of(name, site.map(Site::name).orElse(name));
         return new ClusterDetail(
                 time,
@@ -181,7 +182,9 @@ public final class Overview {
                 site.orElse(null),
                 row(now, ends, warnings.read().apply(name), time),
                 changes.findAll(name, ends),
-                scheduledRuns().stream().filter(each -> places.contains(each.run().cluster())).toList(),
+                scheduledRuns().stream()
+                        .filter(each -> places.contains(each.run().cluster()))
+                        .toList(),
                 recent,
                 tones.of(recent));
     }
@@ -198,8 +201,9 @@ public final class Overview {
                 : Duration.between(waiting.first().get(0).task().since(), time.now());
         Headline headline = Headline.of(clusters, waiting.total(), longest, stuck.total(), time.now());
         Function<String, LeftBehind> left = warnings.read();
-        List<ClusterRow> rows =
-                clusters.stream().map(cluster -> row(cluster, ends, left.apply(cluster.name()), time)).toList();
+        List<ClusterRow> rows = clusters.stream()
+                .map(cluster -> row(cluster, ends, left.apply(cluster.name()), time))
+                .toList();
         List<SiteRow> sites = all.stream()
                 .flatMap(each -> inventory.site(each.name()).stream()
                         .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
@@ -207,7 +211,9 @@ public final class Overview {
         List<ScheduledRun> scheduled = scheduledRuns();
         return new FrontPageContent(
                 time,
-                headline.withNodesAtRisk(rows.stream().flatMap(row -> row.left().nodesAtRisk().stream()).toList()),
+                headline.withNodesAtRisk(rows.stream()
+                        .flatMap(row -> row.left().nodesAtRisk().stream())
+                        .toList()),
                 rows,
                 sites,
                 runsWithoutCluster(all, scheduled, atMost),

@@ -25,7 +25,10 @@ final class CheckNowForm {
     }
 
     @PostMapping("/clusters/check")
-    RedirectView check(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, @RequestParam(defaultValue = "false") boolean detail, Visitor visitor) {
+    RedirectView check(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestParam(defaultValue = "false") boolean detail,
+            Visitor visitor) {
         visitor.require(Privilege.CHECK);
         if (clusters.isEmpty()) {
             throw RequestRefused.unexpected("cluster", "", "the name of at least one cluster");

@@ -1,17 +1,17 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.visitor.Privilege;
-import io.quiesce.web.visitor.Visitor;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.ui.Model;
-import org.springframework.stereotype.Controller;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.approval.Holds;
-import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.run.approval.Holds;
+import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.overview.Overview;
+import io.quiesce.web.visitor.Privilege;
+import io.quiesce.web.visitor.Visitor;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 
 /** The page of one cluster. It shows stored results, and contacts no host. */
 @Controller

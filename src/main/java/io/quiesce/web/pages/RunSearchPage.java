@@ -67,7 +67,8 @@ final class RunSearchPage {
 
     /** Shows the search results. For an invalid query, shows the error and keeps the input in the form. */
     @GetMapping("/runs")
-    String list(@RequestParam Map<String, String> parameters, Model model, Visitor visitor, HttpServletResponse response) {
+    String list(
+            @RequestParam Map<String, String> parameters, Model model, Visitor visitor, HttpServletResponse response) {
         try {
             RunQuery query = RunQuery.of(parameters, zone);
             PageOfRuns found = search.find(query, visitor);

@@ -94,7 +94,8 @@ final class StartPage {
                     : starter.start(key, values);
             return new ModelAndView("redirect:/runs/" + runId);
         } catch (RequestRefused refused) {
-            ModelAndView page = page(runbook, form.get().filledWith(sent), planOnly).addObject("refusal", refused.sentence());
+            ModelAndView page =
+                    page(runbook, form.get().filledWith(sent), planOnly).addObject("refusal", refused.sentence());
             page.setStatus(HttpStatusCode.valueOf(refused.status()));
             return page;
         }

@@ -1,22 +1,21 @@
 package io.quiesce.web.pages;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.camunda.bpm.engine.history.HistoricProcessInstance;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.List;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.record.results.StepResult;
 import io.quiesce.record.results.StepResults;
+import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.web.evidence.StepCommands;
 import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.RunList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Serves what a run's page shows of one step: its commands and its results. */
 @RestController
@@ -46,7 +45,8 @@ final class StepApi {
         if (page < 0) {
             throw RequestRefused.unexpected("page", String.valueOf(page), "0 or more");
         }
-        var query = new CommandQuery("", node, "", CommandQuery.OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
+        var query =
+                new CommandQuery("", node, "", CommandQuery.OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
         List<HistoricProcessInstance> instances = runs.instances(runId, Integer.MAX_VALUE);
         if (instances.isEmpty()) {
             throw RequestRefused.unknown("run", runId);
@@ -65,7 +65,8 @@ final class StepApi {
     }
 
     private static Stream<String> withDescendants(String id, List<HistoricProcessInstance> instances) {
-        return Stream.concat(Stream.of(id), calledBy(id, instances).flatMap(child -> withDescendants(child, instances)));
+        return Stream.concat(
+                Stream.of(id), calledBy(id, instances).flatMap(child -> withDescendants(child, instances)));
     }
 
     private static Stream<String> calledBy(String id, List<HistoricProcessInstance> instances) {

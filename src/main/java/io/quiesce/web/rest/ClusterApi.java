@@ -1,9 +1,5 @@
 package io.quiesce.web.rest;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import io.quiesce.web.live.LeftBehind;
-import io.quiesce.web.live.ClusterWarnings;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.api.Check;
 import io.quiesce.core.api.ClusterEntry;
@@ -12,7 +8,6 @@ import io.quiesce.core.api.HoldRequest;
 import io.quiesce.core.api.LiftRequest;
 import io.quiesce.core.api.Remedy;
 import io.quiesce.core.api.Routes;
-import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
@@ -20,12 +15,13 @@ import io.quiesce.core.facts.DueReboots;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.approval.Hold;
 import io.quiesce.run.approval.Holds;
 import io.quiesce.run.lease.Leases;
 import io.quiesce.web.control.HoldRequests;
 import io.quiesce.web.live.ClusterNodes;
+import io.quiesce.web.live.ClusterWarnings;
+import io.quiesce.web.live.LeftBehind;
 import io.quiesce.web.live.NodeSeen;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
@@ -35,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -161,7 +159,8 @@ final class ClusterApi {
                 state.stream()
                         .flatMap(its -> its.checks().stream().map(check -> check(check, its)))
                         .toList(),
-                Stream.concat(left.warnings().stream(), left.stillInEffect().stream()).toList(),
+                Stream.concat(left.warnings().stream(), left.stillInEffect().stream())
+                        .toList(),
                 RunBodies.nodes(nodes),
                 state.map(ClusterState::reboots).map(DueReboots::needed).orElse(List.of()),
                 heldBy,

@@ -101,7 +101,8 @@ final class StartApi {
         Map<String, Object> given = Objects.requireNonNullElse(request.variables(), Map.of());
         for (String name : List.of(StartForm.CLUSTER, PLAN_ONLY)) {
             if (given.containsKey(name)) {
-                throw RequestRefused.wrong("'%s' is inside 'variables', expected it at the top level of the request.".formatted(name));
+                throw RequestRefused.wrong(
+                        "'%s' is inside 'variables', expected it at the top level of the request.".formatted(name));
             }
         }
         Map<String, @Nullable Object> values =
@@ -115,7 +116,8 @@ final class StartApi {
             return entries.of(
                     planOnly
                             ? plans.start(visitor, runbook, cluster, variables)
-                            : runtime.startProcessInstanceByKey(runbook, variables).getId());
+                            : runtime.startProcessInstanceByKey(runbook, variables)
+                                    .getId());
         } catch (AuthorizationException noRight) {
             throw RequestRefused.notAllowed("You may not start this runbook.").asRecorded();
         }

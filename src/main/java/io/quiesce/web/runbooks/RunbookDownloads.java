@@ -37,23 +37,33 @@ final class RunbookDownloads {
     /** Sends plain text, because a browser would render an editor's XML as a page of ours. */
     @GetMapping("/runbooks/{runbook}/diagram")
     ResponseEntity<byte[]> diagram(
-            @PathVariable String runbook, @RequestParam(defaultValue = "") String version, @RequestParam Optional<String> process) {
+            @PathVariable String runbook,
+            @RequestParam(defaultValue = "") String version,
+            @RequestParam Optional<String> process) {
         String id = process.orElse(runbook);
         RunbookFile diagram = history.findFiles(views.requireVersion(runbook, version)).stream()
                 .map(DeployedFile::file)
                 .filter(file -> file.kind() == FileKind.DIAGRAM && file.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> RequestRefused.unknown("diagram in this runbook", id));
-        return ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_PLAIN, UTF_8)).body(diagram.text().getBytes(UTF_8));
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, UTF_8))
+                .body(diagram.text().getBytes(UTF_8));
     }
 
     @GetMapping("/runbooks/{runbook}/download")
-    ResponseEntity<byte[]> download(@PathVariable String runbook, @RequestParam(defaultValue = "") String version) throws IOException {
+    ResponseEntity<byte[]> download(@PathVariable String runbook, @RequestParam(defaultValue = "") String version)
+            throws IOException {
         DeployedVersion selected = views.requireVersion(runbook, version);
         RunbookArchive archive = new RunbookArchive(selected, history.findFiles(selected), shipped.readAll());
         return ResponseEntity.ok()
                 .contentType(new MediaType("application", "zip"))
-                .header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(archive.fileName()).build().toString())
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename(archive.fileName())
+                                .build()
+                                .toString())
                 .body(archive.toZip());
     }
 }

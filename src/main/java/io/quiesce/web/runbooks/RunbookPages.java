@@ -30,7 +30,12 @@ final class RunbookPages {
     private final Inventory inventory;
     private final ClusterPrivileges privileges;
 
-    RunbookPages(RunbookViews views, StartableRunbooks startable, FurtherFields diagrams, Inventory inventory, ClusterPrivileges privileges) {
+    RunbookPages(
+            RunbookViews views,
+            StartableRunbooks startable,
+            FurtherFields diagrams,
+            Inventory inventory,
+            ClusterPrivileges privileges) {
         this.views = views;
         this.startable = startable;
         this.diagrams = diagrams;
@@ -48,19 +53,29 @@ final class RunbookPages {
     }
 
     @GetMapping("/runbooks/{runbook}")
-    String show(@PathVariable String runbook, @RequestParam(defaultValue = "") String version, Model model, Visitor visitor) {
+    String show(
+            @PathVariable String runbook,
+            @RequestParam(defaultValue = "") String version,
+            Model model,
+            Visitor visitor) {
         DeployedVersion current = views.requireVersion(runbook, "");
         DeployedVersion selected = views.requireVersion(runbook, version);
         List<VersionView> nearby = views.findAround(selected, NEARBY_VERSIONS);
-        VersionView shown = nearby.stream().filter(each -> each.version().equals(selected)).findFirst().orElseThrow();
-        Optional<StartableRunbook> offered = startable.runbooks().stream().filter(each -> each.key().equals(runbook)).findFirst();
+        VersionView shown = nearby.stream()
+                .filter(each -> each.version().equals(selected))
+                .findFirst()
+                .orElseThrow();
+        Optional<StartableRunbook> offered = startable.runbooks().stream()
+                .filter(each -> each.key().equals(runbook))
+                .findFirst();
         model.addAttribute("shown", shown);
         model.addAttribute("current", current.number());
         model.addAttribute("versions", nearby);
         model.addAttribute("mayHaveOlder", nearby.size() > 2 * NEARBY_VERSIONS);
         model.addAttribute("diagramChanges", views.differences(shown));
         model.addAttribute("purpose", offered.map(StartableRunbook::purpose).orElse(""));
-        model.addAttribute("targets", offered.isPresent() && selected.equals(current) ? planTargets(runbook, visitor) : List.of());
+        model.addAttribute(
+                "targets", offered.isPresent() && selected.equals(current) ? planTargets(runbook, visitor) : List.of());
         return "runbook";
     }
 
@@ -71,7 +86,11 @@ final class RunbookPages {
         return inventory.clustersAndSites().stream()
                 .filter(cluster -> cluster.stack().isOf(runbook))
                 .map(Cluster::name)
-                .map(name -> new PlanTarget(name, privileges.refusal(visitor, privileges.neededToPlan(visitor, name), name).orElse("")))
+                .map(name -> new PlanTarget(
+                        name,
+                        privileges
+                                .refusal(visitor, privileges.neededToPlan(visitor, name), name)
+                                .orElse("")))
                 .toList();
     }
 }

@@ -39,7 +39,8 @@ final class RunbookViews {
 
     /** @param number empty for the current version */
     DeployedVersion requireVersion(String runbook, String number) {
-        DeployedVersion current = history.findCurrent(runbook).orElseThrow(() -> RequestRefused.unknown("runbook", runbook));
+        DeployedVersion current =
+                history.findCurrent(runbook).orElseThrow(() -> RequestRefused.unknown("runbook", runbook));
         if (number.isEmpty()) {
             return current;
         }

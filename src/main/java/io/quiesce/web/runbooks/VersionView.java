@@ -4,7 +4,6 @@ import io.quiesce.runbooks.deploy.DeployedFile;
 import io.quiesce.runbooks.deploy.DeployedVersion;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
-import io.quiesce.runbooks.rules.Edit;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param edit its entry on the page of releases; null if it is shipped or no longer in use
  */
-public record VersionView(DeployedVersion version, List<DeployedFile> files, Standing standing, EditedRunbooks.@Nullable Edit edit) {
+public record VersionView(
+        DeployedVersion version, List<DeployedFile> files, Standing standing, EditedRunbooks.@Nullable Edit edit) {
 
     public List<String> ownFiles() {
         return paths(DeployedFile::isOwn);
@@ -25,7 +25,11 @@ public record VersionView(DeployedVersion version, List<DeployedFile> files, Sta
     }
 
     private List<String> paths(Predicate<DeployedFile> filter) {
-        return files.stream().filter(filter).map(each -> each.file().path()).distinct().toList();
+        return files.stream()
+                .filter(filter)
+                .map(each -> each.file().path())
+                .distinct()
+                .toList();
     }
 
     /** Sums up how it differs from the shipped runbook. */
@@ -41,7 +45,8 @@ public record VersionView(DeployedVersion version, List<DeployedFile> files, Sta
         return switch (standing) {
             case SHIPPED -> "Not needed";
             case RELEASED -> "Released";
-            case UNRELEASED -> edit != null && edit.clusters().isEmpty() ? "Not released (no cluster requires it)" : "Not released";
+            case UNRELEASED ->
+                edit != null && edit.clusters().isEmpty() ? "Not released (no cluster requires it)" : "Not released";
         };
     }
 

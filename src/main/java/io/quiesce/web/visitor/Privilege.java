@@ -12,10 +12,7 @@ public enum Privilege {
             "auditor",
             "editor"),
     SEE_RUNS(
-            "Only operators, approvers, auditors and administrators may view runs.",
-            "operator",
-            "approver",
-            "auditor"),
+            "Only operators, approvers, auditors and administrators may view runs.", "operator", "approver", "auditor"),
     SEE_AUDIT("Only auditors and administrators may view the audit log.", "auditor"),
     START("Only operators and administrators may start a run.", "operator"),
     /** Includes reading those runs. Operators start plan-only runs with {@link #START}. */
@@ -24,8 +21,12 @@ public enum Privilege {
     STEER_SERIES("Only operators and administrators may pause a series or skip its nodes.", "operator"),
     RETRY("Only operators and administrators may retry a stuck step.", "operator"),
     CHECK("Only operators, approvers and administrators may check the state of a cluster.", "operator", "approver"),
-    ASK_IN_ADVANCE("Only operators, approvers and administrators may request an approval in advance.", "operator", "approver"),
-    WITHDRAW("Only operators, approvers and administrators may withdraw an approval in advance.", "operator", "approver"),
+    ASK_IN_ADVANCE(
+            "Only operators, approvers and administrators may request an approval in advance.", "operator", "approver"),
+    WITHDRAW(
+            "Only operators, approvers and administrators may withdraw an approval in advance.",
+            "operator",
+            "approver"),
     HOLD("Only operators, approvers and administrators may place or lift a hold.", "operator", "approver"),
     REPORT_POWER_FAILURE(
             "Only power supplies, operators and administrators may report a power failure.", "powersupply", "operator"),

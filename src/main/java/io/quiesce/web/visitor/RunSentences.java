@@ -14,8 +14,7 @@ public final class RunSentences {
     public static final String NEEDS_NODE = "Name the node or the batch: {\"node\": \"…\"}.";
     public static final String SKIP_NEEDS_REASON = "A skip needs a reason: {\"node\": \"…\", \"reason\": \"…\"}.";
     public static final String ENDED_ALREADY = "This run has already ended; there is nothing to abort.";
-    public static final String BEING_ABORTED =
-            "The run is being aborted: Quiesce stops its commands and cleans up.";
+    public static final String BEING_ABORTED = "The run is being aborted: Quiesce stops its commands and cleans up.";
     public static final String ABORTED_ALREADY = "This run is already being aborted.";
     public static final String MOVES_ON = "The run is between two steps. Try the abort again.";
     public static final String GIVING_BACK_NEEDS_REASON =
@@ -25,7 +24,8 @@ public final class RunSentences {
     public static final String NOTHING_STUCK = "No step of this run is stuck; there is nothing to retry.";
     public static final String NOT_APPROVED = "Nobody has approved its shutdown in advance.";
 
-    private static final String PAST_THE_POINT = "This run is past the point of no return: %s was asked to leave at %s. It can no longer be aborted.";
+    private static final String PAST_THE_POINT =
+            "This run is past the point of no return: %s was asked to leave at %s. It can no longer be aborted.";
 
     private RunSentences() {}
 

@@ -37,8 +37,7 @@ class ReadingTest {
                 Reading.of(flooded, exited -> new Read<>(exited.out().text()));
 
         assertThat(reading)
-                .isEqualTo(new NotRead<String>(
-                        "the output exceeds the size limit: 10737418240 bytes", flooded));
+                .isEqualTo(new NotRead<String>("the output exceeds the size limit: 10737418240 bytes", flooded));
     }
 
     @Test

@@ -32,8 +32,7 @@ class DatabaseTroubleTest {
     void recognizesAFullDiskOfPostgres() {
         assertThat(DatabaseTrouble.of(
                         new SQLException("could not extend file \"base/1\": No space left on device", "53100")))
-                .hasValueSatisfying(
-                        message -> assertThat(message).startsWith("The database disk is full: could not"));
+                .hasValueSatisfying(message -> assertThat(message).startsWith("The database disk is full: could not"));
     }
 
     @Test

@@ -344,9 +344,7 @@ class InventoryFaultsTest extends InventoryFolder {
                         "[0].start: a list",
                         "[1].halt: missing",
                         "[1].start: 'two?lines'");
-        assertThat(faults.faults())
-                .extracting(FaultInInventory::expected)
-                .containsOnly("a single-line shell command");
+        assertThat(faults.faults()).extracting(FaultInInventory::expected).containsOnly("a single-line shell command");
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.quiesce.record.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.TestRows;
+import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
@@ -47,7 +47,11 @@ class HostIndexTest {
     }
 
     private void start(String runId, String parent) {
-        log.record(event(AuditKind.RUN_STARTED).withRun(runId).withRunbook("stop").withCluster("ovs").with("parent", parent));
+        log.record(event(AuditKind.RUN_STARTED)
+                .withRun(runId)
+                .withRunbook("stop")
+                .withCluster("ovs")
+                .with("parent", parent));
     }
 
     private static AuditEvent event(AuditKind kind) {
@@ -55,12 +59,16 @@ class HostIndexTest {
     }
 
     private void change(String runId, String... nodes) {
-        Stream.of(nodes).forEach(node -> log.record(event(AuditKind.HOST_CHANGED).withRun(runId).withNode(node)));
+        Stream.of(nodes)
+                .forEach(node ->
+                        log.record(event(AuditKind.HOST_CHANGED).withRun(runId).withNode(node)));
     }
 
     private List<String> hostsWithDecisions() {
         String sql = "select count(event_no) from (%s) found".formatted(HostIndex.DECISIONS_OF_HOST);
-        return Stream.of("e1", "e10", "e2", "off").filter(node -> TestRows.number(jdbc, sql, node, node) > 0).toList();
+        return Stream.of("e1", "e10", "e2", "off")
+                .filter(node -> TestRows.number(jdbc, sql, node, node) > 0)
+                .toList();
     }
 
     private void assertAffects(String... hosts) {
@@ -105,11 +113,15 @@ class HostIndexTest {
                 .toList();
         Set<String> volumes = what.stream().map(row -> row.get("what")).collect(Collectors.toSet());
 
-        new Decisions(jdbc, Clock.systemUTC(), log).record(new Answer(
-                new AnsweredTask("run", "run", "t", "Task_Any", Question.LONG_WAIT),
-                "olga", "proceed", "", "{}",
-                new DecisionScope("sampleFlush", volumes),
-                Optional.of(Json.write(Map.of("what", what)))));
+        new Decisions(jdbc, Clock.systemUTC(), log)
+                .record(new Answer(
+                        new AnsweredTask("run", "run", "t", "Task_Any", Question.LONG_WAIT),
+                        "olga",
+                        "proceed",
+                        "",
+                        "{}",
+                        new DecisionScope("sampleFlush", volumes),
+                        Optional.of(Json.write(Map.of("what", what)))));
 
         assertAffects("e10", "e2");
     }

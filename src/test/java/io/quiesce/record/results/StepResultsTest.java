@@ -43,7 +43,8 @@ class StepResultsTest {
         List<ResultRow> rows = IntStream.range(0, volumes)
                 .mapToObj(n -> new ResultRow("vp/" + n, "e1", n < flushed, disk, Map.of("disk", disk)))
                 .toList();
-        results.save(ORIGIN, new ResultTable("flush", "Flush", "summary", List.of(ResultColumn.text("disk", "Disk")), rows));
+        results.save(
+                ORIGIN, new ResultTable("flush", "Flush", "summary", List.of(ResultColumn.text("disk", "Disk")), rows));
     }
 
     @Test
@@ -68,7 +69,8 @@ class StepResultsTest {
                 .extracting(AuditEntry::node, event -> event.detail("object"), event -> event.detail("disk"))
                 .containsExactly(tuple("e1", "vp/999", "a.raw"));
         assertThat(AuditRow.of(AuditInMemory.entries(jdbc), Set.of(), ZoneOffset.UTC))
-                .extracting(row -> row.lines().size(), row -> row.newest().sign().contains("warning"))
+                .extracting(
+                        row -> row.lines().size(), row -> row.newest().sign().contains("warning"))
                 .containsExactly(tuple(999, false), tuple(1, true), tuple(1, true));
     }
 

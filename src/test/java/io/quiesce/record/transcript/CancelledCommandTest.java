@@ -28,18 +28,21 @@ class CancelledCommandTest {
     void anInterruptedWaitIsToldFromATimeoutAndBothLeaveTheEffectUnknown(boolean isInterrupted, String detail) {
         Origin origin = new Origin("run", "work", "Task_Poll", "olga");
         Command poll = Command.act("poll", "poll", Duration.ofMinutes(30));
-        long number = transcript.recordSending(origin, NODE, poll, null, () -> true).orElseThrow();
+        long number =
+                transcript.recordSending(origin, NODE, poll, null, () -> true).orElseThrow();
 
         try {
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
-            transcript.recordEnd(origin, NODE, poll, number, new TimedOut(Duration.ofMillis(1916), Output.EMPTY, Output.EMPTY, -1));
+            transcript.recordEnd(
+                    origin, NODE, poll, number, new TimedOut(Duration.ofMillis(1916), Output.EMPTY, Output.EMPTY, -1));
         } finally {
             Thread.interrupted();
         }
 
-        assertThat(TestRows.texts(jdbc, "select detail from command where cancelled = ?", isInterrupted)).containsExactly(detail);
+        assertThat(TestRows.texts(jdbc, "select detail from command where cancelled = ?", isInterrupted))
+                .containsExactly(detail);
         assertThat(transcript.nodesWithOpenActs("run")).containsExactly(NODE);
     }
 }

@@ -111,7 +111,7 @@ class IpmiControllerTest {
                 .isEqualTo(new NotStarted(
                         Reason.UNREACHABLE,
                         "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable; after 20.2 s an"
- + " unreachable BMC is likelier (Error: Unable to establish IPMI v2 / RMCP+ session)"));
+                                + " unreachable BMC is likelier (Error: Unable to establish IPMI v2 / RMCP+ session)"));
     }
 
     @ParameterizedTest

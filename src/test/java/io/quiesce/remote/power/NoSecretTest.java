@@ -140,7 +140,8 @@ class NoSecretTest {
         askEverything(control);
         onTheManagementHost = () -> new Exited(1, Output.EMPTY, Output.of("sh: s3cret: bad"));
         askEverything(control);
-        onTheManagementHost = () -> new ConnectionLost("the connection was lost", Output.of("s3cret"), Output.of("s3cret"));
+        onTheManagementHost =
+                () -> new ConnectionLost("the connection was lost", Output.of("s3cret"), Output.of("s3cret"));
         askEverything(control);
         onTheManagementHost = () -> new CommandResult.TimedOut(PLENTY, Output.of("s3cret"), Output.of("s3cret"), 1);
         askEverything(control);

@@ -84,7 +84,8 @@ class OwnIpmitoolTest {
     void aWrongPasswordIsARefusal() {
         assertThat(whyRefused(new Power(runner("wr0ng")).on(N1)))
                 .contains(
-                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable", "likelier")
+                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable",
+                        "likelier")
                 .doesNotContain("wr0ng");
     }
 

@@ -302,8 +302,7 @@ class PowerControlsTest {
         }
         Files.writeString(folder.resolve("pw"), "s3cret");
 
-        assertThat(whyUnknown(reading(redfish("1", closed)).get()))
-                .contains("refuses connections", closed.toString());
+        assertThat(whyUnknown(reading(redfish("1", closed)).get())).contains("refuses connections", closed.toString());
     }
 
     @Test

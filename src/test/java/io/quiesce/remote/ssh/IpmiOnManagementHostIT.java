@@ -85,7 +85,8 @@ class IpmiOnManagementHostIT {
     void aWrongPasswordIsARefusal() {
         assertThat(new Power(runner("wr0ng", management.port())).on(N1))
                 .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
-                        .contains("the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
+                        .contains(
+                                "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
     }
 
     @Test
@@ -94,8 +95,7 @@ class IpmiOnManagementHostIT {
         Files.writeString(management.home.resolve("bin/before"), "echo 'sh: 1: ipmitool: not found' >&2; exit 127");
 
         assertThat(new Power(runner("s3cret", management.port())).read(N1))
-                .isEqualTo(
-                        new PowerState.PowerUnknown("ipmitool is not installed on the management host 127.0.0.1"));
+                .isEqualTo(new PowerState.PowerUnknown("ipmitool is not installed on the management host 127.0.0.1"));
     }
 
     @Test

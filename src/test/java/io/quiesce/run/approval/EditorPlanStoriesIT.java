@@ -48,7 +48,8 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
         Desk.Answer answer = plan(person, runbook, cluster);
         assertThat(answer.status()).as(answer.message()).isEqualTo(201);
         StoryRun run = storyOf(answer.body().path("id").asText(), cluster);
-        run.until("the plan", () -> run.column("select state from run where id = ?").contains("planned"));
+        run.until("the plan", () -> run.column("select state from run where id = ?")
+                .contains("planned"));
         return run;
     }
 
@@ -60,7 +61,9 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
     /** Does not wait for the end of an event stream. */
     private int status(String login, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((login + ":lab").getBytes(UTF_8)))
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((login + ":lab").getBytes(UTF_8)))
                 .build();
         HttpResponse<InputStream> response = HttpClient.newHttpClient().send(request, BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
@@ -104,13 +107,21 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
     @Test
     void neverStartsARealRun() {
         Desk editor = desk("editor", "real");
-        assertRefused(editor.post(Routes.RUNS, new StartRequest(SHUTDOWN, "hosts", Map.of("reason", "x"), false)), "operators");
-        assertThat(editor.start(SHUTDOWN, Map.of("cluster", "hosts", "reason", "x")).status()).isEqualTo(403);
+        assertRefused(
+                editor.post(Routes.RUNS, new StartRequest(SHUTDOWN, "hosts", Map.of("reason", "x"), false)),
+                "operators");
+        assertThat(editor.start(SHUTDOWN, Map.of("cluster", "hosts", "reason", "x"))
+                        .status())
+                .isEqualTo(403);
 
-        assertThat(editor.post("/start/hosts-shutdown?cluster=hosts&reason=x&drainLimit=PT30M&planOnly=false", null).status())
+        assertThat(editor.post("/start/hosts-shutdown?cluster=hosts&reason=x&drainLimit=PT30M&planOnly=false", null)
+                        .status())
                 .isEqualTo(302);
 
-        assertThat(jdbc.sql("select kind from run where person = ?").param(member("editor", "real")).query(String.class).list())
+        assertThat(jdbc.sql("select kind from run where person = ?")
+                        .param(member("editor", "real"))
+                        .query(String.class)
+                        .list())
                 .containsExactly("PLAN_ONLY");
     }
 
@@ -121,7 +132,10 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
             assertRefused(plan(editor, withLockInput("cluster", "web"), "hosts"), "on web");
             planned(editor, withLockInput("planOnly", "false"), "hosts").endsAt("PlanReady");
         } finally {
-            repository.createDeploymentQuery().deploymentName("lock-input").list()
+            repository
+                    .createDeploymentQuery()
+                    .deploymentName("lock-input")
+                    .list()
                     .forEach(deployment -> repository.deleteDeployment(deployment.getId(), true));
         }
     }
@@ -144,22 +158,30 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
         String child = children(own, true).get(0).id();
         StoryRun foreign = planned(desk("editor", "other"), SHUTDOWN, "hosts");
         List<String> routes = RoleTable.routes().stream()
-                .filter(route -> route.roles().get("editor") == RoleTable.Access.PLAN && route.path().contains("{run}"))
-                .map(route -> route.path().replace("{run}", "%s").replace("{stream}", "out").replaceAll("\\{\\w+}", "1"))
+                .filter(route -> route.roles().get("editor") == RoleTable.Access.PLAN
+                        && route.path().contains("{run}"))
+                .map(route -> route.path()
+                        .replace("{run}", "%s")
+                        .replace("{stream}", "out")
+                        .replaceAll("\\{\\w+}", "1"))
                 .toList();
 
         assertThat(routes).contains("/runs/%s/events", "/api/v1/runs/%s/support-bundle.json");
         for (String route : routes) {
             assertThat(status(editor, route.formatted(foreign.id()))).as(route).isEqualTo(403);
             for (String run : List.of(own.id(), child)) {
-                assertThat(status(editor, route.formatted(run))).as(route).isEqualTo(status("auditor", route.formatted(run)));
+                assertThat(status(editor, route.formatted(run)))
+                        .as(route)
+                        .isEqualTo(status("auditor", route.formatted(run)));
             }
         }
         for (String run : List.of(own.id(), child)) {
-            assertThat(desk.get("/runs/" + run + "/live")).isEqualTo(desk("auditor").get("/runs/" + run + "/live"));
+            assertThat(desk.get("/runs/" + run + "/live"))
+                    .isEqualTo(desk("auditor").get("/runs/" + run + "/live"));
         }
         assertThat(status(editor, Routes.RUNS + "/" + own.id().substring(0, 8))).isEqualTo(200);
-        assertThat(status(editor, Routes.RUNS + "/" + foreign.id().substring(0, 8))).isEqualTo(403);
+        assertThat(status(editor, Routes.RUNS + "/" + foreign.id().substring(0, 8)))
+                .isEqualTo(403);
         assertThat(status(editor, "/runs/" + own.id() + "/again")).isEqualTo(403);
         assertRefused(desk.post("/runs/" + own.id() + "/abort", Map.of("reason", "x")), "Editors may read");
     }
@@ -171,11 +193,17 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
         Desk editor = new Desk(port, login);
         StoryRun own = planned(editor, SERIES, "hosts");
         StoryRun foreign = planned(desk("editor", "other"), SHUTDOWN, "hosts");
-        StoryRun real = storyOf(editor.start(SERIES, Map.of("cluster", "hosts", "reason", "work")).body().path("id").asText(), "hosts");
+        StoryRun real = storyOf(
+                editor.start(SERIES, Map.of("cluster", "hosts", "reason", "work"))
+                        .body()
+                        .path("id")
+                        .asText(),
+                "hosts");
         real.asks(PLAN);
         identities.deleteMembership(login, "operator");
         time.indexCommands();
-        List<String> hidden = List.of(foreign.id(), real.id(), children(real, true).get(0).id());
+        List<String> hidden =
+                List.of(foreign.id(), real.id(), children(real, true).get(0).id());
 
         for (String list : List.of("/runs", "/runs.csv", Routes.RUNS)) {
             for (String query : List.of("?kind=all", "?kind=all&text=work", "?kind=all&node=db-1")) {
@@ -187,9 +215,22 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
             assertThat(new String(editor.file(list), UTF_8)).contains(own.id()).doesNotContain(hidden);
         }
         hidden.forEach(run -> assertRefused(editor.get("/runs/" + run + "/live"), "Editors may read"));
-        for (String query : List.of("process-instance", "task", "history/process-instance", "history/activity-instance", "history/variable-instance")) {
-            assertThat(desk("auditor").get("/engine-rest/" + query + "/count").body().path("count").asInt()).as(query).isPositive();
-            assertThat(editor.get("/engine-rest/" + query + "?maxResults=10").body()).as(query).isEmpty();
+        for (String query : List.of(
+                "process-instance",
+                "task",
+                "history/process-instance",
+                "history/activity-instance",
+                "history/variable-instance")) {
+            assertThat(desk("auditor")
+                            .get("/engine-rest/" + query + "/count")
+                            .body()
+                            .path("count")
+                            .asInt())
+                    .as(query)
+                    .isPositive();
+            assertThat(editor.get("/engine-rest/" + query + "?maxResults=10").body())
+                    .as(query)
+                    .isEmpty();
         }
     }
 
@@ -197,9 +238,20 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
     void readsTheirPlanOnTheCommandLine() {
         Desk editor = desk("editor", "terminal");
         String run = planned(editor, SHUTDOWN, "hosts").id();
-        String token = editor.post(Routes.TOKENS, Map.of("name", "laptop", "until", today().plusDays(2).toString())).body().path("secret").asText();
+        String token = editor.post(
+                        Routes.TOKENS,
+                        Map.of("name", "laptop", "until", today().plusDays(2).toString()))
+                .body()
+                .path("secret")
+                .asText();
 
-        Session plan = Session.of(Map.of("QUIESCE_SERVER", "http://127.0.0.1:" + port, "QUIESCE_TOKEN", token), "", false, "plan", "--run", run);
+        Session plan = Session.of(
+                Map.of("QUIESCE_SERVER", "http://127.0.0.1:" + port, "QUIESCE_TOKEN", token),
+                "",
+                false,
+                "plan",
+                "--run",
+                run);
 
         assertThat(plan.exitCode()).as(plan.err()).isZero();
         assertThat(plan.out()).contains("db-1");

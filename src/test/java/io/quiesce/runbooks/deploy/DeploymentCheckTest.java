@@ -91,14 +91,21 @@ class DeploymentCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"open-vstorage-shutdown", "vxvm-clean-leave", "ceph-shutdown", "patroni-reboot-host"})
     void aSingleDiagramGetsTheSameFilesAsInAFolder(String runbook) {
-        DeploymentEntity upload = deployment(true, RunbookFiles.diagramsInJar().texts().get(runbook + ".bpmn"));
+        DeploymentEntity upload =
+                deployment(true, RunbookFiles.diagramsInJar().texts().get(runbook + ".bpmn"));
         Map<String, FileText> files = new TreeMap<>();
 
         new DeploymentCheck(submission -> List.of(), SHIPPED).deployUpload(upload, any -> List.of());
 
         upload.getResources().forEach((name, file) -> files.put(name, FileText.of(file.getBytes())));
-        Runbook fromFolder = Runbook.among(RunbookFiles.diagramsInJar().texts(), RunbookFiles.formsInJar().texts(), RunbookFiles.scriptsInJar())
-                .stream().filter(each -> each.id().equals(runbook)).findFirst().orElseThrow();
+        Runbook fromFolder = Runbook.among(
+                        RunbookFiles.diagramsInJar().texts(),
+                        RunbookFiles.formsInJar().texts(),
+                        RunbookFiles.scriptsInJar())
+                .stream()
+                .filter(each -> each.id().equals(runbook))
+                .findFirst()
+                .orElseThrow();
         files.put("processes/" + runbook + ".bpmn", files.remove("x.bpmn"));
         assertThat(files).containsOnlyKeys(fromFolder.resources().keySet());
         assertThat(new RunbookContent(files).edited()).isEmpty();

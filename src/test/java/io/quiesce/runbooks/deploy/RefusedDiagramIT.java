@@ -80,8 +80,7 @@ class RefusedDiagramIT {
                 .isInstanceOfSatisfying(DeploymentRefused.class, refused -> assertThat(refused.violations())
                         .extracting(Violation::rule)
                         .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
-                .hasMessageStartingWith(
-                        "Deployment refused; the current version stays in use. 2 problems:")
+                .hasMessageStartingWith("Deployment refused; the current version stays in use. 2 problems:")
                 .hasMessageContaining(DIAGRAM
                         + ", Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'."
                         + " Apply the template of a step to it.");
@@ -98,7 +97,13 @@ class RefusedDiagramIT {
         JsonNode before = rest.get("process-definition/key/" + RUNBOOK);
 
         HttpResponse<String> answer = rest.deploy(
-                "refused", Map.of(RUNBOOK + ".bpmn", Shipped.runbook(RUNBOOK).get(DIAGRAM).replace("\"watch-recovery\"", "\"our-phase\"").replace(RUNBOOK + "-start", "our-form")));
+                "refused",
+                Map.of(
+                        RUNBOOK + ".bpmn",
+                        Shipped.runbook(RUNBOOK)
+                                .get(DIAGRAM)
+                                .replace("\"watch-recovery\"", "\"our-phase\"")
+                                .replace(RUNBOOK + "-start", "our-form")));
 
         assertThat(answer.statusCode()).isEqualTo(400);
         JsonNode body = new ObjectMapper().readTree(answer.body());

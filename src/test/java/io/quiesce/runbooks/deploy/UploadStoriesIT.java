@@ -66,12 +66,16 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
 
     @AfterEach
     void deleteNewDeployments() {
-        deploymentIds().stream().filter(id -> !before.contains(id)).forEach(id -> repository.deleteDeployment(id, true));
+        deploymentIds().stream()
+                .filter(id -> !before.contains(id))
+                .forEach(id -> repository.deleteDeployment(id, true));
         deployShipped();
     }
 
     private List<String> deploymentIds() {
-        return repository.createDeploymentQuery().list().stream().map(Deployment::getId).toList();
+        return repository.createDeploymentQuery().list().stream()
+                .map(Deployment::getId)
+                .toList();
     }
 
     @Test
@@ -85,7 +89,12 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
         assertThat(repository.getDeploymentResourceNames(version.deploymentId()))
                 .contains("processes/run-command.bpmn", "processes/" + PHASE, "forms/approve-plan.form");
         assertThat(page(PAGE))
-                .contains("by editor", "by Quiesce", "1 edited file", "Not released", "Added to hosts-shutdown: &lt;b&gt;Sync")
+                .contains(
+                        "by editor",
+                        "by Quiesce",
+                        "1 edited file",
+                        "Not released",
+                        "Added to hosts-shutdown: &lt;b&gt;Sync")
                 .doesNotContain("<b>Sync");
     }
 
@@ -111,12 +120,28 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
 
     @Test
     void eachEditedFileThatTheRequestLacksIsNamed() throws IOException {
-        String form = Shipped.runbook(RUNBOOK).get("forms/hosts-shutdown-start.form").replace("\"Reason\"", "\"Ticket\"");
+        String form =
+                Shipped.runbook(RUNBOOK).get("forms/hosts-shutdown-start.form").replace("\"Reason\"", "\"Ticket\"");
         String diagram = withCommand("scripts/ceph/set-noout.py");
-        accept(Map.of(DIAGRAM, diagram, "ours.bpmn", edited(PHASE), "start.form", form, "set-noout.py", "true", "may-stop.sh", "true"));
+        accept(Map.of(
+                DIAGRAM,
+                diagram,
+                "ours.bpmn",
+                edited(PHASE),
+                "start.form",
+                form,
+                "set-noout.py",
+                "true",
+                "may-stop.sh",
+                "true"));
 
         assertThat(refusal(Map.of(DIAGRAM, diagram + "\n")))
-                .contains("[edited-file-missing]", "ours.bpmn", "start.form", "scripts/ceph/set-noout.py", "scripts/hosts/may-stop.sh");
+                .contains(
+                        "[edited-file-missing]",
+                        "ours.bpmn",
+                        "start.form",
+                        "scripts/ceph/set-noout.py",
+                        "scripts/hosts/may-stop.sh");
 
         Map<String, String> own = new TreeMap<>();
         download().forEach((path, text) -> {
@@ -190,7 +215,11 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
         String diagram = withCommand("sync");
         accept(Map.of(DIAGRAM, diagram));
         int number = current().number();
-        saveInventory(inventory().replaceFirst("(?m)^( *)- name: hosts$", "$1- { name: more, stack: hosts, nodes: [{ name: more-1, address: 127.0.0.1, port: 10999 }] }\n$0"));
+        saveInventory(
+                inventory()
+                        .replaceFirst(
+                                "(?m)^( *)- name: hosts$",
+                                "$1- { name: more, stack: hosts, nodes: [{ name: more-1, address: 127.0.0.1, port: 10999 }] }\n$0"));
 
         accept(Map.of(DIAGRAM, diagram));
 
@@ -201,12 +230,23 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
     void noNameLeadsOutOfTheDownloadedFolder() throws IOException {
         accept(Map.of("../../up.bpmn", shipped(DIAGRAM) + "<!-- scripts/../../up.sh -->", "up.sh", "true"));
 
-        assertThat(download().keySet()).contains("up.bpmn").anyMatch(path -> path.endsWith("up.sh")).noneMatch(path -> path.contains(".."));
+        assertThat(download().keySet())
+                .contains("up.bpmn")
+                .anyMatch(path -> path.endsWith("up.sh"))
+                .noneMatch(path -> path.contains(".."));
     }
 
     @Test
     void unknownRunbooksAndVersionsAreNamed() {
-        Map.of("/runbooks/nothing", 404, PAGE + "?version=99999", 404, PAGE + "/download?version=latest", 400, PAGE + "/diagram?process=other", 404)
+        Map.of(
+                        "/runbooks/nothing",
+                        404,
+                        PAGE + "?version=99999",
+                        404,
+                        PAGE + "/download?version=latest",
+                        400,
+                        PAGE + "/diagram?process=other",
+                        404)
                 .forEach((path, status) -> {
                     Desk.Answer answer = new Desk(port, "editor").get(path);
                     assertThat(answer.status()).as(path).isEqualTo(status);

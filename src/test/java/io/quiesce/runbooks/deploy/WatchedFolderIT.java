@@ -231,7 +231,8 @@ class WatchedFolderIT {
                 .findFirst()
                 .orElseThrow();
         StartForms otherLists = new StartForms(new Inventory(List.of()));
-        RunbookDeployments withOtherInventory = new RunbookDeployments(repository, otherLists, memory, history, transactions);
+        RunbookDeployments withOtherInventory =
+                new RunbookDeployments(repository, otherLists, memory, history, transactions);
 
         assertThat(deployed(deployments, shutdown)).isFalse();
         assertThat(deployed(withOtherInventory, shutdown)).isTrue();

@@ -48,8 +48,7 @@ class FileTextTest {
 
         assertThat(FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)).fault())
                 .contains(new DecodingFault(
-                        "It is not valid UTF-8: line 2 has the invalid byte FC."
-                                + " In Windows-1252 it is 'ü'.",
+                        "It is not valid UTF-8: line 2 has the invalid byte FC." + " In Windows-1252 it is 'ü'.",
                         "Save it as UTF-8."));
     }
 

@@ -120,9 +120,8 @@ class FolderRunbooksTest {
 
         assertThat(found().runbooks()).hasSize(1);
         assertThat(faults())
-                .containsExactly(
-                        "The file flush-volumes.bpmn in /runbooks is not deployed: No runbook in the folder"
-                                + " uses it, so it has no effect. Add the runbook that uses it to the folder.");
+                .containsExactly("The file flush-volumes.bpmn in /runbooks is not deployed: No runbook in the folder"
+                        + " uses it, so it has no effect. Add the runbook that uses it to the folder.");
     }
 
     @Test

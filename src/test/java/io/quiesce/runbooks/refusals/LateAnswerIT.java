@@ -121,8 +121,7 @@ class LateAnswerIT {
         Throwable late = catchThrowable(this::complete);
 
         isTooLate(
-                late,
-                "The task 'Decide long drain' is closed: it was already answered. Your answer was not recorded.");
+                late, "The task 'Decide long drain' is closed: it was already answered. Your answer was not recorded.");
         assertThat(decisions()).containsExactly("bert abandon");
     }
 

@@ -66,8 +66,10 @@ class SubmissionTest {
                 text -> text.replace("http://camunda.org/schema/1.0/bpmn", "http://operaton.org/schema/1.0/bpmn"));
 
         assertThat(faults(texts(operaton)))
-                .containsExactly(DIAGRAM + " [unreadable-file]: The diagram is made for Operaton (http://operaton.org/schema/1.0/bpmn), so this engine"
-                        + " cannot read its steps, forms and settings. Draw it in Camunda Modeler as a diagram for Camunda 7.");
+                .containsExactly(
+                        DIAGRAM
+                                + " [unreadable-file]: The diagram is made for Operaton (http://operaton.org/schema/1.0/bpmn), so this engine"
+                                + " cannot read its steps, forms and settings. Draw it in Camunda Modeler as a diagram for Camunda 7.");
     }
 
     @Test

@@ -22,13 +22,17 @@ record EditorTour(OurPages pages, int port, Path downloads) {
 
     /** Logs in, and returns the files that two clicks from the front page download. */
     Map<String, String> downloadInTwoClicks() throws IOException {
-        pages.browser().driver().executeCdpCommand(
-                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+        pages.browser()
+                .driver()
+                .executeCdpCommand(
+                        "Browser.setDownloadBehavior",
+                        Map.of("behavior", "allow", "downloadPath", downloads.toString()));
         pages.logIn(port, "editor", "lab");
         pages.open(port, "/");
 
         pages.see(By.linkText("Runbooks")).click();
-        pages.see(By.cssSelector("[data-runbook='%s'] a[download]".formatted(RUNBOOK))).click();
+        pages.see(By.cssSelector("[data-runbook='%s'] a[download]".formatted(RUNBOOK)))
+                .click();
 
         Path zip = downloads.resolve(RUNBOOK + "-v1.zip");
         pages.waitUntil(page -> zip.toFile().length() > 0);
@@ -56,7 +60,8 @@ record EditorTour(OurPages pages, int port, Path downloads) {
         pages.waitUntil(page -> page.getCurrentUrl().contains("/runs/"));
         String run = URI.create(pages.browser().driver().getCurrentUrl()).getPath();
         Desk editor = new Desk(port, "editor");
-        pages.waitUntil(page -> editor.get(Routes.ROOT + run).body().path("settled").asBoolean());
+        pages.waitUntil(
+                page -> editor.get(Routes.ROOT + run).body().path("settled").asBoolean());
 
         pages.sees(MAIN, STEP);
         assertThat(editor.get(Routes.ROOT + run + "/plan").body().path("steps"))

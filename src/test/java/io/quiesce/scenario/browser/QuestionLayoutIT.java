@@ -78,7 +78,9 @@ class QuestionLayoutIT {
             }
         }
 
-        assertThat(tasks).hasSizeGreaterThan(20).allSatisfy(task -> assertFits(task, "/runs/" + task.getProcessInstanceId()));
+        assertThat(tasks)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(task -> assertFits(task, "/runs/" + task.getProcessInstanceId()));
         assertThat(tasks).allSatisfy(task -> assertFits(task, "/camunda/app/tasklist/default/#/?task=" + task.getId()));
     }
 

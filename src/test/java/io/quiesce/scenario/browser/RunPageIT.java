@@ -1,9 +1,9 @@
 package io.quiesce.scenario.browser;
 
-import io.quiesce.scenario.LabHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.support.Part;
@@ -109,7 +109,8 @@ class RunPageIT extends ScenarioIT {
     void anAuditorReachesTheOutputOfAFailedCommandInThreeClicks() {
         hosts = new LabHosts(port, "hosts-lab");
         hosts.reset();
-        Run run = start("hosts-reboot-host", Map.of("cluster", "hosts-lab", "node", "db-2", "patch", true, "reason", "kernel"));
+        Run run = start(
+                "hosts-reboot-host", Map.of("cluster", "hosts-lab", "node", "db-2", "patch", true, "reason", "kernel"));
         run.awaitTask("Task_ApprovePlan");
         hosts.fault("db-2", "patch-fails", Map.of());
         run.approve();

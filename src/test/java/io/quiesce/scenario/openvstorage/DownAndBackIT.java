@@ -176,7 +176,8 @@ class DownAndBackIT extends SharedRunIT {
         pages.logIn(port, "auditor", "lab");
 
         pages.see(By.cssSelector("#cluster-ovs-lab-systemd .q-name a")).click();
-        pages.see(By.cssSelector(".q-cluster a[href$='/runs/" + shutdown.id() + "']")).click();
+        pages.see(By.cssSelector(".q-cluster a[href$='/runs/" + shutdown.id() + "']"))
+                .click();
         pages.see(By.partialLinkText("Flush volumes")).click();
 
         assertThat(pages.see(By.xpath("//*[@id='step']//tr[td='wiki01']")).getText())

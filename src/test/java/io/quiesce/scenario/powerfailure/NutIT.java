@@ -66,8 +66,7 @@ class NutIT extends PowerScenarioIT {
             nut.set("myups", "OL", FULL);
 
             assertThat(endWithoutPeople(run)).isEqualTo("End_PlanWasRejected");
-            assertThat(decisions(run).at("/0/comment").asText())
-                    .isEqualTo("Power restored, reported by powersupply.");
+            assertThat(decisions(run).at("/0/comment").asText()).isEqualTo("Power restored, reported by powersupply.");
             assertThat(hosts.off()).isEmpty();
         }
     }

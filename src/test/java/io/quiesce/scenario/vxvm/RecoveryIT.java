@@ -52,10 +52,11 @@ class RecoveryIT extends VxScenarioIT {
         assertEnd(run, "End_ClusterIsWhole");
         assertThat(notes(run))
                 .anySatisfy(note -> assertThat(note).startsWith("vx-3 could not be queried: "))
+                .anySatisfy(note -> assertThat(note).contains("oradg/archvol needs recovery", "no log: full resync"))
+                .anySatisfy(note ->
+                        assertThat(note).contains("oradg/oravol needs recovery", "partial resync: dirty region log"))
                 .anySatisfy(
-                        note -> assertThat(note).contains("oradg/archvol needs recovery", "no log: full resync"))
-                .anySatisfy(note -> assertThat(note).contains("oradg/oravol needs recovery", "partial resync: dirty region log"))
-                .anySatisfy(note -> assertThat(note).contains("rawdg/rawvol needs recovery", "partial resync: FastResync"));
+                        note -> assertThat(note).contains("rawdg/rawvol needs recovery", "partial resync: FastResync"));
         assertThat(notes(run)).last().asString().contains("has anything to resynchronise any more; not asked: vx-3");
         assertThat(happened("resync done").subList(0, 2)).containsExactlyInAnyOrder("oradg/oravol", "rawdg/rawvol");
         assertThat(progress(run, "oradg/archvol"))

@@ -37,7 +37,8 @@ class DrainsTest {
         DrainProgress progress = progress(sample(0, 1, 4, first.left()), sample(40, 1, 4, second.left()));
         List<SampledRows> looks = List.of(
                 new SampledRows(BEGUN, List.of(first)), new SampledRows(BEGUN.plusSeconds(40), List.of(second)));
-        return DrainView.of("flush", "", progress, Drains.byPercent(progress, looks), List.of(second), progress.stuckAfter());
+        return DrainView.of(
+                "flush", "", progress, Drains.byPercent(progress, looks), List.of(second), progress.stuckAfter());
     }
 
     @Test

@@ -70,7 +70,8 @@ class StartVariablesTest {
         assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
                 .isInstanceOf(RequestRefused.class)
                 .hasMessageStartingWith("The runbook '" + runbook + "' is not one of open-vstorage-health-check, ")
-                .hasMessageEndingWith(", and its id does not mark it as a copy of one, such as open-vstorage-health-check-….");
+                .hasMessageEndingWith(
+                        ", and its id does not mark it as a copy of one, such as open-vstorage-health-check-….");
     }
 
     @Test

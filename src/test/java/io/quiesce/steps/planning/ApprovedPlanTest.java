@@ -108,8 +108,9 @@ class ApprovedPlanTest {
 
         assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
         assertThat(shown.view().at("/steps/1").toString())
-                .isEqualTo("{\"order\":2,\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
-                        + " (forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
+                .isEqualTo(
+                        "{\"order\":2,\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
+                                + " (forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
         assertThat(plans.of(RUN).orElseThrow().document().findings()).hasSize(2);
     }

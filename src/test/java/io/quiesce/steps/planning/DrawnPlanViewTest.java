@@ -64,8 +64,8 @@ class DrawnPlanViewTest {
                 new StepPosition(row("sync").details().path(), "runCommand", false),
                 new StepPosition(List.of("Task_Start"), "start", false));
         DrawnPlan drawn = new DrawnPlan(List.of(row("sync")), List.of(), Map.of(), Set.of(), Map.of(), "", sequence);
-        PlanView ofStack = view(
-                new PlannedAct("e1", "start web").doneBy("start"), new PlannedAct("e1", "stop db").doneBy("stop"));
+        PlanView ofStack =
+                view(new PlannedAct("e1", "start web").doneBy("start"), new PlannedAct("e1", "stop db").doneBy("stop"));
 
         assertThat(DrawnPlanView.addTo(ofStack, drawn).steps())
                 .extracting(PlanRow::order, PlanRow::what)
@@ -81,8 +81,10 @@ class DrawnPlanViewTest {
         List<Guest> guests = IntStream.rangeClosed(1, 207)
                 .mapToObj(number -> new Guest("e1", number == 207 ? name : "vm" + number, "running", "no"))
                 .toList();
-        NewPlans approved =
-                new NewPlans(PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), (run, given) -> DRAWN, PlanFixtures.DRAINS);
+        NewPlans approved = new NewPlans(
+                PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()),
+                (run, given) -> DRAWN,
+                PlanFixtures.DRAINS);
         PlanSurvey survey = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
         return approved.keep("run", new PlanFixtures.StopPlan("web", List.of()), survey, view().withGuests(guests))
                 .hash();

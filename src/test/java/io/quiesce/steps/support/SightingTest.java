@@ -132,8 +132,7 @@ class SightingTest {
 
     @Test
     void tellsANodeThatAnswersFromOneThatCannotBeAsked() {
-        assertThat(seen(ANSWERS).notDown(FIVE_MINUTES))
-                .isEqualTo("it still answers 5 min after the shutdown request");
+        assertThat(seen(ANSWERS).notDown(FIVE_MINUTES)).isEqualTo("it still answers 5 min after the shutdown request");
         assertThat(seen(TIMED_OUT).notDown(FIVE_MINUTES))
                 .isEqualTo("its state is unknown 5 min after the shutdown request: no answer within 10 s");
     }

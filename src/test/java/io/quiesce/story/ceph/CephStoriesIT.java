@@ -286,7 +286,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
         run.endsAt(end);
         assertThat(hosts.changes()).hasSize(changes);
-        assertThat(run.notes()).contains("ce-1 is up").anyMatch(note -> note.startsWith("These steps are not rolled back"));
+        assertThat(run.notes())
+                .contains("ce-1 is up")
+                .anyMatch(note -> note.startsWith("These steps are not rolled back"));
     }
 
     /** Starts a runbook, and names the node if the runbook is about one host. */

@@ -1,20 +1,20 @@
 package io.quiesce.story.hosts;
 
-import org.springframework.beans.factory.annotation.Autowired;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.scenario.Desk;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.story.scripted.Fault;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import java.nio.charset.StandardCharsets;
-import io.quiesce.scenario.Desk;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.StoryRun;
-import io.quiesce.story.Story;
 import java.util.Map;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What the cluster's page, the front page and the API say about the changes that runs have left. */
 class ClusterPageStoriesIT extends Story<ScriptedHosts> {
@@ -37,7 +37,10 @@ class ClusterPageStoriesIT extends Story<ScriptedHosts> {
     }
 
     private JsonNode warnings() {
-        return new Desk(serverPort, "auditor").get("/api/v1/clusters/hosts").body().required("warnings");
+        return new Desk(serverPort, "auditor")
+                .get("/api/v1/clusters/hosts")
+                .body()
+                .required("warnings");
     }
 
     @Test
@@ -54,7 +57,9 @@ class ClusterPageStoriesIT extends Story<ScriptedHosts> {
 
         assertThat(warnings()).extracting(JsonNode::asText).containsExactly(PENDING);
         assertThat(page("auditor", "/")).contains("db-2 may still go down.", PENDING);
-        assertThat(page("auditor", "/clusters/hosts")).contains(PENDING, "Abandoned").doesNotContain("by hand");
+        assertThat(page("auditor", "/clusters/hosts"))
+                .contains(PENDING, "Abandoned")
+                .doesNotContain("by hand");
     }
 
     @Test
@@ -62,7 +67,9 @@ class ClusterPageStoriesIT extends Story<ScriptedHosts> {
         StoryRun run = start("hosts-shutdown").approve();
         run.endsAt("End_HostsAreOff");
 
-        assertThat(warnings()).extracting(JsonNode::asText).containsExactly("Still in effect: db-1: ledger is stopped.");
+        assertThat(warnings())
+                .extracting(JsonNode::asText)
+                .containsExactly("Still in effect: db-1: ledger is stopped.");
         assertThat(page("auditor", "/")).contains("Still in effect: db-1: ledger is stopped.");
         assertThat(page("operator", "/clusters/hosts"))
                 .contains("ledger is stopped", "q-button-next", "/runs/" + run.id(), "/start/")
@@ -82,6 +89,7 @@ class ClusterPageStoriesIT extends Story<ScriptedHosts> {
 
     @Test
     void anUnknownClusterHasNoPage() {
-        assertThat(new Desk(serverPort, "auditor").get("/clusters/none").status()).isEqualTo(404);
+        assertThat(new Desk(serverPort, "auditor").get("/clusters/none").status())
+                .isEqualTo(404);
     }
 }

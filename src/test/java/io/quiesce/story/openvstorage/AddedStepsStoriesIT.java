@@ -37,9 +37,19 @@ class AddedStepsStoriesIT extends Story<ScriptedOpenVStorage> {
                 .change("Call_StopVirtualMachines", "Call_First", "echo first")
                 .change("Call_PowerOffExtras", "Call_Second", "echo second"));
 
-        assertThat(plan.path("steps").valueStream().map(AddedStepsStoriesIT::brief).distinct())
+        assertThat(plan.path("steps")
+                        .valueStream()
+                        .map(AddedStepsStoriesIT::brief)
+                        .distinct())
                 .containsExactly(
-                        "1 stop", "2 Call_First:", "3 flush", "4 power", "5 Call_Second:", "6 power", "7 power", "8 power");
+                        "1 stop",
+                        "2 Call_First:",
+                        "3 flush",
+                        "4 power",
+                        "5 Call_Second:",
+                        "6 power",
+                        "7 power",
+                        "8 power");
         assertThat(plan.path("stallLimit").asText()).isEqualTo("10 min");
         assertThat(plan.has("irreversible")).isFalse();
     }

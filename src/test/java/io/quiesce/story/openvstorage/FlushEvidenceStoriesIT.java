@@ -24,7 +24,9 @@ class FlushEvidenceStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     private JsonNode audit(StoryRun run, String filter) {
-        return new Desk(port, "auditor").get("/audit.json?text=%s&%s".formatted(run.id(), filter)).body();
+        return new Desk(port, "auditor")
+                .get("/audit.json?text=%s&%s".formatted(run.id(), filter))
+                .body();
     }
 
     private StoryRun frozenFlush() {
@@ -44,8 +46,14 @@ class FlushEvidenceStoriesIT extends Story<ScriptedOpenVStorage> {
             assertThat(logged.path("seenAt")).isEqualTo(row.at("/cells/seenAt"));
             assertThat(logged.path("disk")).isEqualTo(row.at("/cells/disk"));
         });
-        assertThat(new Desk(port, "auditor").get("/audit?text=" + run.id()).body().asText())
-                .contains("Flush: evidence from 5 hosts", "/clusters/" + hosts.name(), run.id() + "#step=Task_SampleFlush");
+        assertThat(new Desk(port, "auditor")
+                        .get("/audit?text=" + run.id())
+                        .body()
+                        .asText())
+                .contains(
+                        "Flush: evidence from 5 hosts",
+                        "/clusters/" + hosts.name(),
+                        run.id() + "#step=Task_SampleFlush");
     }
 
     @Test
@@ -54,16 +62,25 @@ class FlushEvidenceStoriesIT extends Story<ScriptedOpenVStorage> {
         run.force("Task_DecideLongFlush", "proceed");
         run.endsAt("End_EnvironmentIsOff");
 
-        assertThat(run.evidence(false)).singleElement().asString().startsWith("ovs-e1 ").endsWith("(forced)");
+        assertThat(run.evidence(false))
+                .singleElement()
+                .asString()
+                .startsWith("ovs-e1 ")
+                .endsWith("(forced)");
         assertThat(audit(run, "node=ovs-e1&kind=decisions").findValuesAsText("kind"))
                 .containsExactly("forced", "force-requested", "plan-approved");
-        assertThat(audit(run, "node=ovs-e2&kind=decisions").findValuesAsText("kind")).containsExactly("plan-approved");
+        assertThat(audit(run, "node=ovs-e2&kind=decisions").findValuesAsText("kind"))
+                .containsExactly("plan-approved");
     }
 
     @Test
     void anAbortedFlushIsLoggedAsFarAsItGot() {
         StoryRun run = frozenFlush();
-        assertThat(run.asks("Task_DecideLongFlush").shows("drain").at("/rows/0/progress").asText()).isEqualTo("none seen");
+        assertThat(run.asks("Task_DecideLongFlush")
+                        .shows("drain")
+                        .at("/rows/0/progress")
+                        .asText())
+                .isEqualTo("none seen");
 
         run.abort();
         run.until("its end", () -> !run.isLocked());

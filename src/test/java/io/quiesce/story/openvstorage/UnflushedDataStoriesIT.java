@@ -104,8 +104,9 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         assertThat(cautions.of(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
         assertThat(cautions.of(down.id())).noneMatch(Caution::stillHolds);
         assertThat(hosts.snapshotsLeft()).isEmpty();
-        assertThat(run.loggedResults()).containsExactly(
-                "Flush after restart: 0 of 1 volume flushed", "Flush after restart: 1 of 1 volume flushed");
+        assertThat(run.loggedResults())
+                .containsExactly(
+                        "Flush after restart: 0 of 1 volume flushed", "Flush after restart: 1 of 1 volume flushed");
         assertThat(checkNow().service()).isEqualTo(ClusterState.Service.SERVES_DATA);
     }
 }

@@ -398,12 +398,13 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         run.endsAt(LEFT_CLEANLY);
 
         assertThat(run.evidence(false)).isEmpty();
-        assertThat(run.evidence(true)).contains(
-                "vb-2 datadg/journal: Closed",
-                "vb-2 Membership: out of the cluster; reason: user initiated stop",
-                "vb-1 Membership: vb-2 has left; members: vb-1",
-                "vb-1 Resynchronisation: none",
-                "vb-1 Recovered blocks in datadg: 0 before, 0 after");
+        assertThat(run.evidence(true))
+                .contains(
+                        "vb-2 datadg/journal: Closed",
+                        "vb-2 Membership: out of the cluster; reason: user initiated stop",
+                        "vb-1 Membership: vb-2 has left; members: vb-1",
+                        "vb-1 Resynchronisation: none",
+                        "vb-1 Recovered blocks in datadg: 0 before, 0 after");
         assertThat(run.loggedResults()).hasSize(2).endsWith("Leave: vb-2 left cleanly");
     }
 
@@ -432,7 +433,8 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
         run.endsAt(LEFT_NOT_CLEANLY);
         assertThat(run.lastSample("recovery")).isEqualTo("[]");
-        assertThat(run.evidence(false)).anyMatch(row -> row.startsWith("vb-1 Resynchronisation") && row.contains(JOURNAL));
+        assertThat(run.evidence(false))
+                .anyMatch(row -> row.startsWith("vb-1 Resynchronisation") && row.contains(JOURNAL));
     }
 
     @Test

@@ -26,7 +26,8 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
 
     private static final String LONG_DRAIN = "Task_DecideLongDrain";
     private static final String BACK = "End_NodeIsBack";
-    private static final String NO_OPEN_LEAVE = "No earlier leave is on record for this node, so there is nothing to restore.";
+    private static final String NO_OPEN_LEAVE =
+            "No earlier leave is on record for this node, so there is nothing to restore.";
     private static final String JOURNAL = "datadg/journal";
 
     VcsStoriesIT() {

@@ -65,7 +65,8 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
     @Test
     void aNodeHasNotLeftSinceTheTimeWhenItWasOnlyDrained() {
         hosts.fault("vb-2", Fault.KERNEL_OPENER);
-        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2", "drainLimit", "PT1M")).approve();
+        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2", "drainLimit", "PT1M"))
+                .approve();
         leave.asks("Task_DecideLongDrain");
         assertThat(cells(checkNow())).contains("vb-2: not restored");
         time.pass(Duration.ofMinutes(2));

@@ -178,10 +178,16 @@ class AuditSearchTest {
 
     @Test
     void aHostFindsTheDecisionsOfItsRunsWithAnyOtherFilterAndInTheExport() {
-        record(31, event(AuditKind.RUN_STARTED, "olga", "start", "ovs", "").withRun("r").withComment("CHG-7"));
+        record(
+                31,
+                event(AuditKind.RUN_STARTED, "olga", "start", "ovs", "")
+                        .withRun("r")
+                        .withComment("CHG-7"));
         record(30, event(AuditKind.PLAN_APPROVED, "abe", "approval", "ovs", "").withRun("r"));
         record(3, event(AuditKind.HOST_CHANGED, "olga", "change", "ovs", "e1").withRun("r"));
-        record(2, event(AuditKind.FORCED, "olga", "force", "ovs", "").withRun("r").asForced());
+        record(
+                2,
+                event(AuditKind.FORCED, "olga", "force", "ovs", "").withRun("r").asForced());
         record(1, event(AuditKind.DECISION, "olga", "own", "ovs", "e1").withRun("r"));
 
         assertThat(texts("node", "e1")).containsExactly("own", "force", "change", "approval");

@@ -198,7 +198,8 @@ class RunSummaryTest {
     void aWarningAboutARebootIsNoConditionForTheRejoin() {
         Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
         StartButton back = new StartButton("Bring n3 back", "", "x-up", "n3", "/runs/4711/next");
-        ClusterView cluster = new ClusterView(null, false, null, false, null, back, List.of(), List.of(ports), List.of());
+        ClusterView cluster =
+                new ClusterView(null, false, null, false, null, back, List.of(), List.of(ports), List.of());
 
         assertThat(after(cluster, true).todo()).isEqualTo("When your work is done:");
     }

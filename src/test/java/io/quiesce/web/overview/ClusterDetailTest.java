@@ -1,13 +1,14 @@
 package io.quiesce.web.overview;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.live.ShownState;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ClusterDetailTest {
 
@@ -15,7 +16,8 @@ class ClusterDetailTest {
         var button = new MainButton(MainButton.Kind.START, new StartButton("Start m1", "", "start", "m1", "/"));
         var row = new ClusterRow(new CephCluster("a").now(), null, button, null, null);
         return new ClusterDetail(null, null, null, row, List.of(), List.of(), List.of(), Map.of())
-                .adviceFor(new ShownState.Problem(CheckStatus.WARNING, "It is off.", List.of(), CephCluster.NOW, "Switch it on.", named));
+                .adviceFor(new ShownState.Problem(
+                        CheckStatus.WARNING, "It is off.", List.of(), CephCluster.NOW, "Switch it on.", named));
     }
 
     @Test

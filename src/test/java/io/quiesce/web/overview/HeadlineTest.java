@@ -67,7 +67,9 @@ class HeadlineTest {
         assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(Sign.over);
         assertThat(headline(0, 0, cluster("a"), cluster("b").checked(OK)))
                 .isEqualTo(new Headline(
-                        Sign.over, "1 of 2 clusters is healthy. The rest have no current check.", "No open questions."));
+                        Sign.over,
+                        "1 of 2 clusters is healthy. The rest have no current check.",
+                        "No open questions."));
     }
 
     @Test

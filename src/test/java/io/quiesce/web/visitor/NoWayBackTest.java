@@ -15,9 +15,8 @@ class NoWayBackTest {
     @Test
     void saysSinceWhenAndWhy() {
         assertThat(RunSentences.noWayBack(ASKED, false))
-                .isEqualTo(
-                        "This run is past the point of no return: vx-4 was asked to leave"
-                                + " at 2026-03-14 03:20:36 UTC. It can no longer be aborted.");
+                .isEqualTo("This run is past the point of no return: vx-4 was asked to leave"
+                        + " at 2026-03-14 03:20:36 UTC. It can no longer be aborted.");
     }
 
     @Test

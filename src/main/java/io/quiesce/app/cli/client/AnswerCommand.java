@@ -39,7 +39,10 @@ public final class AnswerCommand implements Callable<Integer> {
     @Option(names = "--plan", paramLabel = "HASH", description = "The hash of the plan that you have read.")
     private @Nullable String planHash;
 
-    @Option(names = "--comment", paramLabel = "TEXT", description = "A comment for the audit log. Some decisions require one.")
+    @Option(
+            names = "--comment",
+            paramLabel = "TEXT",
+            description = "A comment for the audit log. Some decisions require one.")
     private @Nullable String comment;
 
     @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set another field of the question.")

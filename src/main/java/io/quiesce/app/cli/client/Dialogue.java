@@ -39,7 +39,8 @@ final class Dialogue {
         if (plan != null) {
             new PlanText(console).print(plan);
             if (!plan.scripts().isEmpty()) {
-                console.line(Text.faint("To read its scripts: " + server.command("plan --scripts --run " + question.run())));
+                console.line(
+                        Text.faint("To read its scripts: " + server.command("plan --scripts --run " + question.run())));
             }
         }
         console.line();

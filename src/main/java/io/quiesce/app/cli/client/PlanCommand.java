@@ -78,7 +78,9 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             return server.plan(ended.run().id());
         } catch (RequestFailed e) {
-            throw e.status() == 404 ? CommandFailure.fault("No plan was made. " + FurtherLines.marked(ended.sentence())) : e;
+            throw e.status() == 404
+                    ? CommandFailure.fault("No plan was made. " + FurtherLines.marked(ended.sentence()))
+                    : e;
         }
     }
 

@@ -28,7 +28,10 @@ public final class StatusCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Only this cluster, with its checks and runbooks.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CLUSTER",
+            description = "Only this cluster, with its checks and runbooks.")
     private @Nullable String name;
 
     @Option(names = "--refresh", description = "Check the clusters now, and wait for the result.")
@@ -48,11 +51,7 @@ public final class StatusCommand implements Callable<Integer> {
 
         Table table = new Table("Cluster", "Stack", "State", "Checked", "Reason");
         clusters.forEach(each -> table.row(
-                each.cluster(),
-                each.stack(),
-                Words.label(each),
-                Words.dayAndTime(each.checkedAt()),
-                each.reason()));
+                each.cluster(), each.stack(), Words.label(each), Words.dayAndTime(each.checkedAt()), each.reason()));
         console.table(table);
         for (ClusterEntry each : clusters) {
             each.warnings()

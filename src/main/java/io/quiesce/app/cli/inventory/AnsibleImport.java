@@ -93,7 +93,8 @@ final class AnsibleImport {
         String earlier = clusterOfHost.putIfAbsent(host, group);
         try {
             if (earlier != null) {
-                throw new NotPortable("it is in both %s and %s, and was assigned to the first".formatted(earlier, group));
+                throw new NotPortable(
+                        "it is in both %s and %s, and was assigned to the first".formatted(earlier, group));
             }
             String connection = shortName(variables.text("ansible_connection").orElse("ssh"));
             if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {

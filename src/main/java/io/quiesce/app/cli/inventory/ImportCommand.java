@@ -144,7 +144,11 @@ final class ImportCommand implements Callable<Integer> {
             }
         }
         return new AnsibleImport.Choices(
-                stacks, roles, facts, Optional.ofNullable(sshConfig).map(Path::toString), path -> relativeTo(output, path));
+                stacks,
+                roles,
+                facts,
+                Optional.ofNullable(sshConfig).map(Path::toString),
+                path -> relativeTo(output, path));
     }
 
     private static void require(boolean valid, String what, String value, String expected) {
@@ -166,7 +170,8 @@ final class ImportCommand implements Callable<Integer> {
             if (path.startsWith("~") || Path.of(path).isAbsolute()) {
                 return path;
             }
-            return inventory.toAbsolutePath()
+            return inventory
+                    .toAbsolutePath()
                     .resolveSibling("")
                     .normalize()
                     .relativize(Path.of(path).toAbsolutePath().normalize())
@@ -178,8 +183,8 @@ final class ImportCommand implements Callable<Integer> {
 
     private void write(String yaml) {
         if (Files.exists(output, LinkOption.NOFOLLOW_LINKS) && !force && !console.confirm("Replace " + output + "?")) {
-            throw CommandFailure.fault(
-                    output + " already exists, and was not changed. Choose another file with --output, or add --force.");
+            throw CommandFailure.fault(output
+                    + " already exists, and was not changed. Choose another file with --output, or add --force.");
         }
         try {
             Files.writeString(output, yaml);

@@ -52,7 +52,10 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name. Default: the stack.")
     private @Nullable String cluster;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The SSH user. Default: root. Other users need passwordless sudo.")
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "The SSH user. Default: root. Other users need passwordless sudo.")
     private @Nullable String user;
 
     @Option(names = "--ssh-config", paramLabel = "FILE", description = "The ssh_config that the hosts need.")
@@ -113,7 +116,8 @@ public final class InitCommand implements Callable<Integer> {
         } catch (InventoryFaults invalid) {
             throw CommandFailure.usage(invalid.faults().stream()
                     .map(fault -> "\n  %s: %s; expected %s".formatted(fault.path(), fault.value(), fault.expected()))
-                    .collect(Collectors.joining("", "Nothing was written, because the inventory would be invalid:", "")));
+                    .collect(Collectors.joining(
+                            "", "Nothing was written, because the inventory would be invalid:", "")));
         }
     }
 

@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
  * Adds unknown host keys to known_hosts, and never removes or replaces one. It works in rounds, because the hosts
  * behind a jump host can be asked only once that host is trusted.
  */
-@Command(name = "keyscan", description = "Show the fingerprints of unknown host keys, and add the keys once you confirm.")
+@Command(
+        name = "keyscan",
+        description = "Show the fingerprints of unknown host keys, and add the keys once you confirm.")
 final class KeyscanCommand implements Callable<Integer> {
 
     private final Console console;
@@ -178,7 +180,8 @@ final class KeyscanCommand implements Callable<Integer> {
 
     private static void append(Path knownHosts, String line) {
         if (Files.exists(knownHosts) && !Files.isRegularFile(knownHosts)) {
-            throw CommandFailure.fault(knownHosts + " is not a regular file. Name one as known-hosts in the inventory.");
+            throw CommandFailure.fault(
+                    knownHosts + " is not a regular file. Name one as known-hosts in the inventory.");
         }
         try {
             Files.createDirectories(knownHosts.toAbsolutePath().resolveSibling(""));

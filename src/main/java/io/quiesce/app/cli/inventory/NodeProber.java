@@ -81,7 +81,9 @@ final class NodeProber {
         }
         String user = node.ssh().user();
         return id instanceof Exited exited && exited.ok()
-                ? failed("sudo does not run commands as root", "Allow %s to run commands as root in sudoers.".formatted(user))
+                ? failed(
+                        "sudo does not run commands as root",
+                        "Allow %s to run commands as root in sudoers.".formatted(user))
                 : failed(why(id), "Give %s sudo without a password.".formatted(user));
     }
 

@@ -96,8 +96,10 @@ record StarterInventory(
     /** Returns what the user must still look at. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        String assumed =
-                hosts.stream().filter(this::hasAssumedRoles).map(HostArgument::name).collect(Collectors.joining(", "));
+        String assumed = hosts.stream()
+                .filter(this::hasAssumedRoles)
+                .map(HostArgument::name)
+                .collect(Collectors.joining(", "));
         if (!assumed.isEmpty()) {
             warnings.add("The roles %s are assumed for %s. Check them in the file."
                     .formatted(guide().assumedRoles(), assumed));

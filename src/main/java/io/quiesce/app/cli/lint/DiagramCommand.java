@@ -43,7 +43,8 @@ public final class DiagramCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage("%s is not a folder. Name the folder that contains your runbooks.".formatted(folder));
+            throw CommandFailure.usage(
+                    "%s is not a folder. Name the folder that contains your runbooks.".formatted(folder));
         }
         String name = runbook + ".bpmn";
         try {
@@ -70,7 +71,10 @@ public final class DiagramCommand implements Callable<Integer> {
             if (Files.notExists(file)) {
                 missing.put(file, template.getValue());
             } else if (!FileText.of(Files.readAllBytes(file)).text().equals(template.getValue())) {
-                console.line("Kept the templates in ", target, ", which differ from this release's. Remove them to get the current ones next time.");
+                console.line(
+                        "Kept the templates in ",
+                        target,
+                        ", which differ from this release's. Remove them to get the current ones next time.");
                 return;
             }
         }

@@ -70,7 +70,8 @@ public final class LintCommand implements Callable<Integer> {
 
     private FolderLint lint() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage("%s is not a folder. Name the folder that holds the diagrams.".formatted(folder));
+            throw CommandFailure.usage(
+                    "%s is not a folder. Name the folder that holds the diagrams.".formatted(folder));
         }
         try {
             return FolderLint.of(folder, Optional.ofNullable(inventory).map(InventoryCommand::require));

@@ -40,13 +40,12 @@ public final class CallRules {
         return contents.all()
                 .filter(diagram -> !contents.reached().contains(diagram.id()))
                 .filter(diagram -> !mayBeCalled(contents, diagram))
-                .map(
-                        diagram -> diagram.violation(
-                                Rule.UNCALLED_PHASE,
-                                diagram.process(),
-                                "No runbook in this deployment calls this phase, so it would have"
-                                        + " no effect. A runbook uses only the phases deployed with it.",
-                                "Deploy it together with each runbook that calls it."));
+                .map(diagram -> diagram.violation(
+                        Rule.UNCALLED_PHASE,
+                        diagram.process(),
+                        "No runbook in this deployment calls this phase, so it would have"
+                                + " no effect. A runbook uses only the phases deployed with it.",
+                        "Deploy it together with each runbook that calls it."));
     }
 
     /** Whether an unreadable file may call this diagram, directly or indirectly. */

@@ -52,8 +52,8 @@ public record Lengths(String file, String elementId, List<Violation> violations)
         // the length of an expression's value is known only at run time
         int length = text == null ? 0 : EXPRESSION.matcher(text).replaceAll("").length();
         if (length > kind.longest()) {
-            String problem = "The %s has %d characters, but the limit is %d."
-                    .formatted(kind.label(), length, kind.longest());
+            String problem =
+                    "The %s has %d characters, but the limit is %d.".formatted(kind.label(), length, kind.longest());
             violations.add(new Violation(file, elementId, Rule.TEXT_TOO_LONG, problem, "Shorten it."));
         }
     }

@@ -49,8 +49,7 @@ public final class LoopRules {
             Contents contents, Located<Activity> activity, MultiInstanceLoopCharacteristics loop) {
         String collection = variableOf(loop.getCamundaCollection());
         if (answers(contents, activity.diagram()).anyMatch(collection::equals)) {
-            return Optional.of(
-                    "It loops over '%s', but a host's output is text, not a list.".formatted(collection));
+            return Optional.of("It loops over '%s', but a host's output is text, not a list.".formatted(collection));
         }
         return NodeSelector.NODE.equals(loop.getCamundaElementVariable()) && usesNodeOfRun(contents, activity)
                 ? Optional.of(

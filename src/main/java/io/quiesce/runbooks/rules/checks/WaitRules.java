@@ -41,8 +41,7 @@ public final class WaitRules {
 
     private static final String ENDLESS_EVENT =
             "It waits for something that may never happen, and nothing ends the wait.";
-    private static final String ENDLESS_LOOP =
-            "It waits in a loop that has no timeout.";
+    private static final String ENDLESS_LOOP = "It waits in a loop that has no timeout.";
 
     /** The variables by which steps request another round. */
     private final List<String> roundRequests;

@@ -69,7 +69,8 @@ final class StepSequence {
             List<String> path = Stream.concat(calls.stream(), Stream.of(task))
                     .map(FlowNode::getId)
                     .toList();
-            positions.add(new StepPosition(path, Diagram.bean(task).orElse("") + groupSuffix(task, calls), exceptional));
+            positions.add(
+                    new StepPosition(path, Diagram.bean(task).orElse("") + groupSuffix(task, calls), exceptional));
         }
     }
 

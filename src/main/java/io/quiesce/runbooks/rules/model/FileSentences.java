@@ -27,7 +27,8 @@ final class FileSentences {
     }
 
     static Violation noDiagram(String file, RuntimeException broken) {
-        return new Violation(file, Rule.UNREADABLE_FILE, "This is not a BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
+        return new Violation(
+                file, Rule.UNREADABLE_FILE, "This is not a BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
     }
 
     static Violation processWithoutId(String file) {
@@ -61,7 +62,10 @@ final class FileSentences {
 
     static Violation formWithoutId(String file) {
         return new Violation(
-                file, Rule.UNREADABLE_FILE, "This is not a form with an id.", "Create it with Camunda Modeler as a form.");
+                file,
+                Rule.UNREADABLE_FILE,
+                "This is not a form with an id.",
+                "Create it with Camunda Modeler as a form.");
     }
 
     static Violation noForm(String file, JsonProcessingException broken) {

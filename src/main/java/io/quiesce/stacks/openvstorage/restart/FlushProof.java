@@ -28,7 +28,8 @@ public final class FlushProof {
         Map<String, Volume> seen = sample.volumes().stream().collect(Collectors.toMap(Volume::key, volume -> volume));
         Map<String, String> doubts = new LinkedHashMap<>();
         for (String key : data.volumes()) {
-            doubtAbout(data.node(), key, Optional.ofNullable(seen.get(key)), sample).ifPresent(why -> doubts.put(key, why));
+            doubtAbout(data.node(), key, Optional.ofNullable(seen.get(key)), sample)
+                    .ifPresent(why -> doubts.put(key, why));
         }
         return doubts;
     }

@@ -30,7 +30,8 @@ public enum RestartCode implements FindingCode {
             "The shutdown on battery ended before it had flushed {volumes|1 volume|# volumes}: {volumes}. If the nodes have lost power, keep all their disks: the last writes may be only on the owner and in its DTL.",
             "volumes"),
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
-    MASTERS_STAYED_ON("The last shutdown could not confirm that these masters powered off, so they start first if they are off now."),
+    MASTERS_STAYED_ON(
+            "The last shutdown could not confirm that these masters powered off, so they start first if they are off now."),
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
     NO_BMC("The node has no BMC that can power it on. You will be asked to power it on manually."),
     RESTORED_BEFORE(

@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class QuorumGuard {
 
-    private static final String NO_ARAKOON =
-            "No Arakoon cluster was found, so quorum cannot be checked.";
+    private static final String NO_ARAKOON = "No Arakoon cluster was found, so quorum cannot be checked.";
 
     private QuorumGuard() {}
 

@@ -16,8 +16,7 @@ public enum ServerCode implements FindingCode {
             "The node could not be checked: {reason}. If it is off, nothing on it depends on the node being stopped;"
                     + " if it is up, its volumes may.",
             "reason"),
-    QUORUM_KEPT(
-            "Without {server}, every Arakoon cluster keeps a healthy majority: {counts}.", "server", "counts"),
+    QUORUM_KEPT("Without {server}, every Arakoon cluster keeps a healthy majority: {counts}.", "server", "counts"),
     QUORUM_AT_RISK("{reason}", "reason"),
     ARAKOON_TOO_OLD(
             "Arakoon is too old to say whether a member still catches up: {nodes}. Make sure that none was"

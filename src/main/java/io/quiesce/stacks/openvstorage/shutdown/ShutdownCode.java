@@ -6,8 +6,7 @@ import java.util.List;
 
 /** The findings about the nodes, virtual machines, Arakoon and RabbitMQ before a shutdown. */
 public enum ShutdownCode implements FindingCode {
-    OFF_ALREADY(
-            "The node is already powered off. It is left out, and nothing is stopped or flushed there."),
+    OFF_ALREADY("The node is already powered off. It is left out, and nothing is stopped or flushed there."),
     FLUSHED_BEFORE("{volumes|1 volume was|# volumes were} flushed when this node went off: {volumes}.", "volumes"),
     UNVERIFIED(
             "{volumes|1 volume runs|# volumes run} on no node that is on, and {volumes|stays|stay} unverified: {volumes}. Waiting cannot save that data, so the shutdown goes on.",

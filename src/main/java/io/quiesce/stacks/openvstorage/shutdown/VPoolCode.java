@@ -15,9 +15,7 @@ public enum VPoolCode implements FindingCode {
             "vpool",
             "reason"),
     NODE_UNLISTED("The volumes of the node could not be listed: {reason}.", "reason"),
-    NFS_UNREAD(
-            "Cannot check for NFS clients: {reason}. Make sure that there are none.",
-            "reason"),
+    NFS_UNREAD("Cannot check for NFS clients: {reason}. Make sure that there are none.", "reason"),
     POOL_FAULT("The volumes of {vpool} could not be listed here ({state}): {reason}", "vpool", "state", "reason"),
     OWNER_IS_SILENT(
             "{volumes|1 volume is|# volumes are} in an unknown state, since {nodes} did not answer and may own"

@@ -194,8 +194,7 @@ public final class VPoolProbe {
         Section mount = sections.get(WHAT, "mount");
         Section listing = sections.get(WHAT, "left");
         if (NodeProbe.mount(mount) != MountStatus.MOUNTED) {
-            return new NotRead<>(
-                    "the vPool is not mounted, so its files cannot be listed: " + message(mount), exited);
+            return new NotRead<>("the vPool is not mounted, so its files cannot be listed: " + message(mount), exited);
         }
         return listing.ok()
                 ? new Read<>(paths(listing))

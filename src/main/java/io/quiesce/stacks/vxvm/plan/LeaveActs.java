@@ -23,17 +23,22 @@ public final class LeaveActs {
     public static List<PlannedAct> of(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>(haltingActs(plan, applications));
-        acts.add(new PlannedAct(node, "wait until no shared volume is in use").ofKind(StepKind.wait).doneBy("sampleOpenVolumes"));
+        acts.add(new PlannedAct(node, "wait until no shared volume is in use")
+                .ofKind(StepKind.wait)
+                .doneBy("sampleOpenVolumes"));
         for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point())
-                    .sending(() -> Mounts.primaryLine(primary.point())).doneBy("unmountFileSystems"));
+                    .sending(() -> Mounts.primaryLine(primary.point()))
+                    .doneBy("unmountFileSystems"));
         }
         MountOrder.leaving(plan).forEach(step -> acts.add(unmounting(node, step).doneBy("unmountFileSystems")));
         acts.add(new PlannedAct(node, "check that every volume of every shared disk group is closed")
-                .ofKind(StepKind.check).doneBy("proveVolumesClosed"));
+                .ofKind(StepKind.check)
+                .doneBy("proveVolumesClosed"));
         if (!plan.newMaster().isEmpty()) {
             acts.add(new PlannedAct(plan.newMaster(), "take over the master role")
-                    .sending(() -> "vxclustadm setmaster ‹host name of %s›".formatted(plan.newMaster())).doneBy("handOverMaster"));
+                    .sending(() -> "vxclustadm setmaster ‹host name of %s›".formatted(plan.newMaster()))
+                    .doneBy("handOverMaster"));
         }
         boolean isByVcs = plan.actor() == Actor.VCS;
         String how = isByVcs ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
@@ -45,16 +50,17 @@ public final class LeaveActs {
                         : Clustering.STOP_NODE));
         String survivors = String.join(", ", plan.survivors());
         acts.add(new PlannedAct(survivors, "confirm that %s has left the cluster".formatted(node))
-                .ofKind(StepKind.check).doneBy("verifyLeave"));
+                .ofKind(StepKind.check)
+                .doneBy("verifyLeave"));
         return List.copyOf(acts);
     }
 
     public static List<PlannedAct> haltingActs(LeavePlan plan, List<Application> applications) {
         Stream<PlannedAct> groups = GroupRequest.leaving(plan.moves(), plan.host(), false).stream()
                 .map(request -> of(plan.node(), request).doneBy("haltServiceGroups"));
-        Stream<PlannedAct> others = plan.applications().stream()
-                .map(name ->
-                        withLine(new PlannedAct(plan.node(), "stop " + name), name, applications, Application::halt).doneBy("haltOtherApplications"));
+        Stream<PlannedAct> others = plan.applications().stream().map(name -> withLine(
+                        new PlannedAct(plan.node(), "stop " + name), name, applications, Application::halt)
+                .doneBy("haltOtherApplications"));
         return Stream.concat(groups, others).toList();
     }
 

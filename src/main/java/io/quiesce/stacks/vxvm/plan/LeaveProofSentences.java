@@ -10,8 +10,7 @@ import java.util.Map;
 final class LeaveProofSentences {
 
     static final String SAYS_OUT = "The node says that it is out of the cluster";
-    static final String CONFIGD_DISABLED =
-            "vxconfigd is disabled on the node: its cluster state cannot be read";
+    static final String CONFIGD_DISABLED = "vxconfigd is disabled on the node: its cluster state cannot be read";
     static final String CLUSTER_STILL_ACTIVE =
             "nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active";
     static final String NO_PORTS = "The node shows no GAB port, though VCS runs on it";

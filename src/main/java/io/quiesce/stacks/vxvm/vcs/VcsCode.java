@@ -12,7 +12,8 @@ public enum VcsCode implements FindingCode {
     PROGRAMS_AND_MOUNTS(
             "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still"
                     + " use what is mounted (they get I/O errors and may lose data)."),
-    HALTED_AFTER_DRAIN("The group is stopped only after the drain, because a group that mounts file systems requires it."),
+    HALTED_AFTER_DRAIN(
+            "The group is stopped only after the drain, because a group that mounts file systems requires it."),
     OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
     NOBODY_TAKES_OVER("The group is taken offline and will run nowhere: no remaining member can take it over."),
     CLUSTER_SERVICE_STAYS(
@@ -87,8 +88,7 @@ public enum VcsCode implements FindingCode {
                     + " which hangs a script.",
             "value"),
     ENGINE_SHUTDOWN_REFUSES(
-            "EngineShutdown is {value}: this run never sends hastop, but a later hastop will be refused.",
-            "value");
+            "EngineShutdown is {value}: this run never sends hastop, but a later hastop will be refused.", "value");
 
     private final FindingTemplate template;
 

@@ -115,7 +115,8 @@ class ExpectedOutputTest {
         warned.putArray("warnings")
                 .add("A shutdown was sent to db-2, and may still take effect.")
                 .add("Still in effect: ledger is stopped on db-1.");
-        ObjectNode degraded = cluster("east", "degraded").put("reason", "One client is left.").put("heldBy", "r1");
+        ObjectNode degraded =
+                cluster("east", "degraded").put("reason", "One client is left.").put("heldBy", "r1");
         degraded.set("checks", Json.treeOf(Bodies.plan("h1", false).checks()));
         degraded.set("hold", Json.treeOf(new HoldEntry("2027-01-31", false, "year-end", "olga", Instant.EPOCH)));
         ObjectNode down = cluster("west", "serves-no-data").put("reason", "No host is reachable.");
@@ -136,7 +137,8 @@ class ExpectedOutputTest {
     @Test
     void runs() throws IOException {
         Stream<ObjectNode> states = Stream.of(RunStatus.values()).map(status -> tree(Bodies.entry(status)));
-        Stream<ObjectNode> causes = Stream.of("End_PlanWasRejected", "End_RebootAbandoned", "End_RebootFailed", "Missed")
+        Stream<ObjectNode> causes = Stream.of(
+                        "End_PlanWasRejected", "End_RebootAbandoned", "End_RebootFailed", "Missed")
                 .map(outcome -> tree(Bodies.entry(not_done)).put("outcome", outcome));
         server.on("GET /runs", Map.of("runs", Stream.concat(states, causes).toList(), "page", 1, "hasNext", true));
 
@@ -210,7 +212,8 @@ class ExpectedOutputTest {
                 .map(word -> word.replace("TMP", folder.toString()))
                 .toArray(String[]::new);
         Session session = Session.onOneScreen(environment, typed, args);
-        screen.append("$ quiesce %s\n%s[exit %d]\n\n".formatted(line.replace("TMP/", ""), session.out(), session.exitCode()));
+        screen.append(
+                "$ quiesce %s\n%s[exit %d]\n\n".formatted(line.replace("TMP/", ""), session.out(), session.exitCode()));
         return session.out();
     }
 

@@ -194,7 +194,8 @@ class LintCommandTest {
 
         Files.writeString(folder.resolve(template), "[]");
 
-        assertThat(Session.of("diagram", "hosts-restart", folder.toString()).out()).contains("Kept the templates");
+        assertThat(Session.of("diagram", "hosts-restart", folder.toString()).out())
+                .contains("Kept the templates");
         assertThat(folder.resolve(template)).hasContent("[]");
     }
 

@@ -179,8 +179,11 @@ class NoticesIT {
                                 + " Approve plan: approve or reject? Nobody has answered yet.")
                 .endsWith("Notified managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
                         + " \"nobodyAnswers\" has ended: All is done.");
-        await().atMost(PATIENCE).until(() -> notes(jdbc, run)
-                .contains("Notified operator by webhook: Approve plan: approve or reject? No answer is needed any more."));
+        await().atMost(PATIENCE)
+                .until(
+                        () -> notes(jdbc, run)
+                                .contains(
+                                        "Notified operator by webhook: Approve plan: approve or reject? No answer is needed any more."));
     }
 
     @Test
@@ -192,8 +195,11 @@ class NoticesIT {
         MAIL.comeBack();
 
         awaitMail("olga@example.org", task(run));
-        assertThat(notes(jdbc, run)).anySatisfy(note -> assertThat(note)
-                .startsWith("Could not notify operator by mail: Decide without mail: approve or reject? Attempt 1 failed: "));
+        assertThat(notes(jdbc, run))
+                .anySatisfy(
+                        note -> assertThat(note)
+                                .startsWith(
+                                        "Could not notify operator by mail: Decide without mail: approve or reject? Attempt 1 failed: "));
     }
 
     @Test

@@ -83,7 +83,8 @@ class DiagnosisTest {
         cluster.silent("e1");
 
         assertThat(only().severity()).isEqualTo(ProblemSeverity.UNKNOWN);
-        assertThat(only().sentence()).isEqualTo("e1: node is not responding: nothing was sent: no route, expected an answer");
+        assertThat(only().sentence())
+                .isEqualTo("e1: node is not responding: nothing was sent: no route, expected an answer");
         assertThat(healthy()).isFalse();
     }
 

@@ -255,8 +255,9 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(RUNS, SILENT, NOT_ALLOWED))
-                .isEqualTo(new BrokerAction.AskAboutBrokers(
-                        "m2 does not report whether its broker is running. m1 does not permit this login to query its broker."));
+                .isEqualTo(
+                        new BrokerAction.AskAboutBrokers(
+                                "m2 does not report whether its broker is running. m1 does not permit this login to query its broker."));
     }
 
     @Test

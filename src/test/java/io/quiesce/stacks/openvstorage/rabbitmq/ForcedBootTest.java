@@ -70,8 +70,8 @@ class ForcedBootTest {
         ScriptedRunner runner = answering(DOWN, exited(1, "", "Error: could not recognise command\nUsage:\n…\n"));
 
         assertThat(force(runner))
-                .isEqualTo(read(
-                        new BootOutcome.BootRefused("this RabbitMQ does not support force_boot, which needs 3.4 or later")));
+                .isEqualTo(read(new BootOutcome.BootRefused(
+                        "this RabbitMQ does not support force_boot, which needs 3.4 or later")));
         assertThat(runner.sent).hasSize(2);
     }
 

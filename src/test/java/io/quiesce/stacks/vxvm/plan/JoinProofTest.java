@@ -83,8 +83,8 @@ class JoinProofTest {
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "FAULTED");
 
         assertThat(verdict())
-                .isEqualTo(
-                        new NotAdmitted(STOPPED + "; VCS reports the group cvm as faulted here until you clear the fault"));
+                .isEqualTo(new NotAdmitted(
+                        STOPPED + "; VCS reports the group cvm as faulted here until you clear the fault"));
     }
 
     @Test
@@ -182,8 +182,7 @@ class JoinProofTest {
         cvm.silent.addAll(Set.of("vx3", "vx4"));
 
         assertThat(((JoinUnproven) verdict()).why())
-                .startsWith(
-                        "The node says that it is a member, and 1 of the 2 required members can confirm it");
+                .startsWith("The node says that it is a member, and 1 of the 2 required members can confirm it");
     }
 
     @Test

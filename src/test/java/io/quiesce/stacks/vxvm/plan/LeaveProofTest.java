@@ -436,9 +436,8 @@ class LeaveProofTest {
             cvm.holders.put("dg1/vol2", List.of(new Holder(HolderKind.UNKNOWN, "nobody was found")));
 
             assertThat(why())
-                    .isEqualTo(
-                            "The leave is waiting: dg1/vol1 is open (process pid 4242 (oracle, user oracle), mount"
-                                    + " /data), dg1/vol2 is open (kernel opener unknown).");
+                    .isEqualTo("The leave is waiting: dg1/vol1 is open (process pid 4242 (oracle, user oracle), mount"
+                            + " /data), dg1/vol2 is open (kernel opener unknown).");
         }
 
         @Test
@@ -475,7 +474,8 @@ class LeaveProofTest {
             cvm.node("vx1").tasks = List.of(new RecoveryTask("1", "ATCOPY", true, 12.4, "vol1 vol1-02"));
 
             assertThat(why())
-                    .isEqualTo("The leave is waiting: a volume task is running on vx1: ATCOPY 12%, paused (vol1 vol1-02).");
+                    .isEqualTo(
+                            "The leave is waiting: a volume task is running on vx1: ATCOPY 12%, paused (vol1 vol1-02).");
         }
 
         @Test
@@ -493,9 +493,8 @@ class LeaveProofTest {
             closeTheVolume();
 
             assertThat(why())
-                    .isEqualTo(
-                            "The cause of the delay is unknown: no shared volume is open on the node, and no other"
-                                    + " operation is running.");
+                    .isEqualTo("The cause of the delay is unknown: no shared volume is open on the node, and no other"
+                            + " operation is running.");
         }
 
         private void closeTheVolume() {

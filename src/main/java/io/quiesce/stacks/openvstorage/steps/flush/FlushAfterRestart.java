@@ -64,7 +64,10 @@ public final class FlushAfterRestart {
                 DebtKind.SNAPSHOTS,
                 plan.toVerify().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
-        results.record(context, FlushKind.AFTER_RESTART, FlushPoll.ofRestart(LeftoverNames.snapshot(context.runId()), plan.toVerify(), sample));
+        results.record(
+                context,
+                FlushKind.AFTER_RESTART,
+                FlushPoll.ofRestart(LeftoverNames.snapshot(context.runId()), plan.toVerify(), sample));
         List<String> uploading = context.waited().compareTo(TIMEOUT) >= 0
                 ? List.of()
                 : plan.toVerify().stream()

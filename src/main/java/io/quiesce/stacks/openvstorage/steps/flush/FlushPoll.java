@@ -54,7 +54,8 @@ record FlushPoll(
     /** Returns the volumes that their node could not list. Any other volume that a sample lacks is deleted or moved. */
     static Set<String> findUnlisted(Map<String, String> owners, VolumeSample sample) {
         Set<String> unlisted = new HashSet<>();
-        Set<String> silent = sample.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
+        Set<String> silent =
+                sample.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
         owners.forEach((volume, node) -> {
             boolean hasFault = sample.faults().entrySet().stream()
                     .filter(faults -> faults.getKey().node().equals(node))

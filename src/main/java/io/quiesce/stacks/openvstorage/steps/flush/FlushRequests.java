@@ -43,7 +43,12 @@ final class FlushRequests {
     private final FlushResults results;
     private final FlushConsents consents;
 
-    FlushRequests(Participants participants, ShutdownRecords records, AbsentOwners absentOwners, FlushResults results, FlushConsents consents) {
+    FlushRequests(
+            Participants participants,
+            ShutdownRecords records,
+            AbsentOwners absentOwners,
+            FlushResults results,
+            FlushConsents consents) {
         this.participants = participants;
         this.records = records;
         this.absentOwners = absentOwners;
@@ -74,7 +79,9 @@ final class FlushRequests {
         unseen.addAll(progress.unverified().keySet());
         progress.unverified().forEach(owners::putIfAbsent);
         results.record(
-                context, kind, new FlushPoll(snapshot, answers.sample(), answers.plan().disks(), owners, unseen, isIdle));
+                context,
+                kind,
+                new FlushPoll(snapshot, answers.sample(), answers.plan().disks(), owners, unseen, isIdle));
         return answers;
     }
 

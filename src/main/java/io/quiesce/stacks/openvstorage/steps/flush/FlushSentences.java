@@ -27,8 +27,7 @@ final class FlushSentences {
     private FlushSentences() {}
 
     static Failure silentNodes(String step, Map<Target, String> reasons) {
-        return Failures.onNodes(
-                NO_ANSWER, step, reasons, "The volumes on these nodes are not flushed.");
+        return Failures.onNodes(NO_ANSWER, step, reasons, "The volumes on these nodes are not flushed.");
     }
 
     static Failure silentPools(String step, Set<String> vpools) {

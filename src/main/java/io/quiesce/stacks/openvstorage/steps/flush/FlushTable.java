@@ -62,7 +62,9 @@ final class FlushTable {
             List<String> names = List.of(row.key(), row.key().replaceFirst("/.*", ""), row.node());
             boolean isForced = names.stream().anyMatch(forced::contains);
             String mark = isForced ? " (forced)" : " (skipped)";
-            if (row.ok() || row.text().endsWith(mark) || !(isForced || names.stream().anyMatch(skipped::contains))) {
+            if (row.ok()
+                    || row.text().endsWith(mark)
+                    || !(isForced || names.stream().anyMatch(skipped::contains))) {
                 return row;
             }
             Map<String, String> cells = new HashMap<>(row.cells());
@@ -78,7 +80,8 @@ final class FlushTable {
             return unflushed(poll, key, FlushSentences.stateText(volume.state()), hasSnapshot ? poll.snapshot() : "");
         }
         String seenAt = Optional.ofNullable(before.get(key))
-                .filter(row -> row.cell(SNAPSHOT).equals(poll.snapshot()) && !row.cell(SEEN).isEmpty())
+                .filter(row -> row.cell(SNAPSHOT).equals(poll.snapshot())
+                        && !row.cell(SEEN).isEmpty())
                 .map(row -> row.cell(SEEN))
                 .orElseGet(() -> now.truncatedTo(ChronoUnit.MILLIS).toString());
         boolean isCovered = poll.isCovered().test(key);

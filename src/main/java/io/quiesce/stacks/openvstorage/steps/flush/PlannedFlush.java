@@ -105,8 +105,7 @@ public final class PlannedFlush {
         Map<String, DrainRow> unknown = new TreeMap<>();
         ofSilentNodes(plan, sample).forEach((volume, node) -> {
             if (!leftOut.contains(node) && !leftOut.contains(volume)) {
-                unknown.put(
-                        volume, row(plan, volume, node, "unknown: node not responding", OptionalLong.empty()));
+                unknown.put(volume, row(plan, volume, node, "unknown: node not responding", OptionalLong.empty()));
             }
         });
         List<DrainRow> rows = new ArrayList<>();

@@ -53,7 +53,9 @@ public final class SampleFlush implements Step {
                 answers.excused(OpenVStorage.storageNodes(context.cluster()).size());
         List<DrainRow> rows = UploadProgress.addTo(
                 PlannedFlush.rows(answers.plan(), answers.sample(), excused),
-                previousRows(context), answers.plan().disks(), context.now());
+                previousRows(context),
+                answers.plan().disks(),
+                context.now());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
             return drains.sampled(

@@ -21,8 +21,8 @@ final class UploadProgress {
         List<DrainRow> described = new ArrayList<>();
         for (DrainRow row : rows) {
             DrainRow earlier = before.getOrDefault(row.key(), row);
-            boolean hasMoved = row.bytes() != null && earlier.bytes() != null
-                    && !Objects.equals(row.bytes(), earlier.bytes());
+            boolean hasMoved =
+                    row.bytes() != null && earlier.bytes() != null && !Objects.equals(row.bytes(), earlier.bytes());
             String movedAt = hasMoved ? now.toString() : earlier.progressAt();
             DiskName disk = DiskName.of(row.what(), disks);
             String progress = movedAt == null ? "none seen" : age(Duration.between(Instant.parse(movedAt), now));

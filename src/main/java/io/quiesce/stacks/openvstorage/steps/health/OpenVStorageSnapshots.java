@@ -70,7 +70,10 @@ final class OpenVStorageSnapshots implements StackSnapshots {
         listings.forEach((target, listing) -> guests.put(target.node(), listing.map(OpenVStorageSnapshots::running)));
         return new Snapshot(
                 List.of(Services.of(
-                        Comparison.GUEST, Placement.MOVABLE, "Start the stopped virtual machines with virsh start.", guests)),
+                        Comparison.GUEST,
+                        Placement.MOVABLE,
+                        "Start the stopped virtual machines with virsh start.",
+                        guests)),
                 List.of(new StatusResults(answers, false, new Remedy(CheckEnvironment.HEALTH_CHECK, null))
                         .asOneCheck()));
     }

@@ -16,7 +16,9 @@ enum Sequel {
     COMPARISON(
             "The run then compares the cluster with its state before the shutdown. It starts no virtual machine.",
             "The run continues as it does after Accept, because the restart itself is over."),
-    AS_DRAWN("The run then continues with the next step of its diagram.", "The diagram decides whether the run continues.");
+    AS_DRAWN(
+            "The run then continues with the next step of its diagram.",
+            "The diagram decides whether the run continues.");
 
     final String afterCheck;
     final String afterAbandon;

@@ -130,7 +130,9 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
 
     private String labelWithSize(String volume, Map<String, String> sizes) {
         String size = sizes.get(volume);
-        return size == null || size.isEmpty() || size.equals(DrainRow.UNKNOWN_SIZE) ? label(volume) : label(volume) + ", " + size;
+        return size == null || size.isEmpty() || size.equals(DrainRow.UNKNOWN_SIZE)
+                ? label(volume)
+                : label(volume) + ", " + size;
     }
 
     private Stream<String> volumes() {

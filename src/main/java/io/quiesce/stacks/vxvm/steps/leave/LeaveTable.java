@@ -44,7 +44,8 @@ final class LeaveTable {
     LeaveTable(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors, Instant now) {
         this.plan = plan;
         this.now = now.truncatedTo(ChronoUnit.MILLIS);
-        node.asOptional().ifPresentOrElse(this::addOwnView, () -> rows.add(row(plan.node(), MEMBERSHIP, false, UNREAD)));
+        node.asOptional()
+                .ifPresentOrElse(this::addOwnView, () -> rows.add(row(plan.node(), MEMBERSHIP, false, UNREAD)));
         new TreeMap<>(survivors).forEach((name, reading) -> reading.asOptional()
                 .ifPresentOrElse(
                         view -> addWitness(new Witness(name, view)),
@@ -84,11 +85,12 @@ final class LeaveTable {
         new TreeMap<>(after).forEach((member, counts) -> {
             Map<String, Long> earlier = before.getOrDefault(member, Map.of());
             List<String> grown = RecoveredBlocks.grownGroups(earlier, counts, plan.recovering());
-            new TreeMap<>(counts).forEach((group, blocks) -> rows.add(row(
-                    member,
-                    "Recovered blocks in " + group,
-                    earlier.containsKey(group) && !grown.contains(group),
-                    "%s before, %d after".formatted(Objects.toString(earlier.get(group), "unknown"), blocks))));
+            new TreeMap<>(counts)
+                    .forEach((group, blocks) -> rows.add(row(
+                            member,
+                            "Recovered blocks in " + group,
+                            earlier.containsKey(group) && !grown.contains(group),
+                            "%s before, %d after".formatted(Objects.toString(earlier.get(group), "unknown"), blocks))));
         });
     }
 

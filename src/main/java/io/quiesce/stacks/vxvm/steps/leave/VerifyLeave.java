@@ -66,7 +66,13 @@ final class VerifyLeave implements Step {
     private final Cautions cautions;
     private final StepResults results;
 
-    VerifyLeave(LeaveRecords records, NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions, StepResults results) {
+    VerifyLeave(
+            LeaveRecords records,
+            NodeRounds rounds,
+            VxvmSettings settings,
+            Drains drains,
+            Cautions cautions,
+            StepResults results) {
         this.records = records;
         this.rounds = rounds;
         this.settings = settings;
@@ -101,7 +107,9 @@ final class VerifyLeave implements Step {
             // a host that is silent for a moment has not crashed
             Duration patience = settings.settleFor().multipliedBy(SILENCES);
             boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
-            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, table, false, unclean.why());
+            return mayComeBack
+                    ? Outcome.again(settings.settleFor())
+                    : finish(round, member, table, false, unclean.why());
         }
         return round.ifUnreadable(member)
                 .or(() -> round.ifAnyUnreadable(survivors).filter(any -> verdict instanceof LeaveVerdict.LeaveUnproven))
@@ -136,13 +144,17 @@ final class VerifyLeave implements Step {
 
     /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
     private Outcome finishByCounters(
-            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors, LeaveTable table) {
+            NodeRound round,
+            LeavePlan plan,
+            Reading<Member> member,
+            Map<String, Reading<Member>> survivors,
+            LeaveTable table) {
         Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
         Set<String> grown = new TreeSet<>();
         Map<String, Map<String, Long>> after = round.members().recoveredBlocks(plan.cluster(), before.keySet());
         table.addCounters(before, after);
         after.forEach((name, blocks) -> grown.addAll(
-                        RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
+                RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
                 ? VxvmStepSentences.agreementClause(survivors)
                 : "the counters show a completed resynchronisation in " + String.join(", ", grown);

@@ -19,8 +19,12 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "List what was stopped or moved",
-        text = "Lists, from the record of the run, the services that were stopped or moved so far. It sends no command.",
-        sets = @Described.Sets(name = "taken", text = "what was stopped or moved, for the form of Decide on putting back"),
+        text =
+                "Lists, from the record of the run, the services that were stopped or moved so far. It sends no command.",
+        sets =
+                @Described.Sets(
+                        name = "taken",
+                        text = "what was stopped or moved, for the form of Decide on putting back"),
         raisesStepFailed = false)
 @Component
 public final class ListWhatWasTaken implements JavaDelegate {

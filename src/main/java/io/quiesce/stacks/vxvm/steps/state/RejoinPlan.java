@@ -130,14 +130,19 @@ public record RejoinPlan(
         boolean isByVcs = actor == Actor.VCS;
         String how = isByVcs ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
         List<PlannedAct> acts = new ArrayList<>();
-        acts.add(new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait).doneBy("waitForRecovery"));
+        acts.add(new PlannedAct(node, "wait until no recovery is in progress")
+                .ofKind(StepKind.wait)
+                .doneBy("waitForRecovery"));
         acts.add(new PlannedAct(node, "join the cluster" + how)
                 .sending(() -> isByVcs
                         ? "systemctl start vcs  # or hastart; only if VCS does not run\n"
                                 + GroupCommand.online(cvmGroup, host).line()
-                        : Clustering.START_NODE).doneBy("joinCluster"));
+                        : Clustering.START_NODE)
+                .doneBy("joinCluster"));
         acts.addAll(puttingBack);
-        acts.add(new PlannedAct(node, "wait until no volume is resynchronising").ofKind(StepKind.wait).doneBy("sampleRecovery"));
+        acts.add(new PlannedAct(node, "wait until no volume is resynchronising")
+                .ofKind(StepKind.wait)
+                .doneBy("sampleRecovery"));
         return List.copyOf(acts);
     }
 
@@ -149,14 +154,18 @@ public record RejoinPlan(
     private static List<PlannedAct> undoing(
             LeaveRecord record, String node, String host, List<Application> applications) {
         List<PlannedAct> acts = new ArrayList<>();
-        MountOrder.returning(record.groups(), record.mounts(), host).forEach(step -> acts.add(mounting(node, step).doneBy("mountFileSystems")));
-        GroupRequest.returning(record.groups(), host, false).forEach(request -> acts.add(LeaveActs.of(node, request).doneBy("bringGroupsBack")));
+        MountOrder.returning(record.groups(), record.mounts(), host)
+                .forEach(step -> acts.add(mounting(node, step).doneBy("mountFileSystems")));
+        GroupRequest.returning(record.groups(), host, false)
+                .forEach(request -> acts.add(LeaveActs.of(node, request).doneBy("bringGroupsBack")));
         LeaveRecord.lastFirst(record.applications())
                 .forEach(name -> acts.add(LeaveActs.withLine(
-                        new PlannedAct(node, "start " + name), name, applications, Application::start).doneBy("bringGroupsBack")));
+                                new PlannedAct(node, "start " + name), name, applications, Application::start)
+                        .doneBy("bringGroupsBack")));
         record.primaries()
                 .forEach(point -> acts.add(new PlannedAct(node, "become CFS primary of " + point + " again")
-                        .sending(() -> Mounts.primaryLine(point)).doneBy("movePrimariesBack")));
+                        .sending(() -> Mounts.primaryLine(point))
+                        .doneBy("movePrimariesBack")));
         return acts;
     }
 

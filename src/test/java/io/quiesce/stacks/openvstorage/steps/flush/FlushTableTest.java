@@ -34,7 +34,11 @@ class FlushTableTest {
 
     private static VolumeSample sample(VolumeState a, VolumeState b) {
         return new VolumeSample(
-                List.of(volume("a", a), volume("b", b)), Map.of("vp/a", NODE, "vp/b", NODE), Map.of(), Set.of(), Map.of());
+                List.of(volume("a", a), volume("b", b)),
+                Map.of("vp/a", NODE, "vp/b", NODE),
+                Map.of(),
+                Set.of(),
+                Map.of());
     }
 
     private static Volume volume(String id, VolumeState state) {
@@ -59,7 +63,8 @@ class FlushTableTest {
         poll(sample(VolumeState.FLUSHED, VolumeState.PENDING));
 
         assertThat(poll(SILENCE)).isEqualTo("1 of 2 volumes flushed");
-        assertThat(rows).extracting(ResultRow::key, ResultRow::node, ResultRow::ok)
+        assertThat(rows)
+                .extracting(ResultRow::key, ResultRow::node, ResultRow::ok)
                 .containsExactly(tuple("vp/b", "e1", false), tuple("vp/a", "e1", true));
         assertThat(rows.get(1).cells())
                 .containsEntry("disk", "copy of db.raw")
@@ -97,7 +102,9 @@ class FlushTableTest {
     void saysWhichVolumesWereForcedOrSkipped() {
         poll(sample(VolumeState.PENDING, VolumeState.HALTED));
 
-        assertThat(new FlushTable(FlushKind.FIRST, rows).withDecisions(Set.of("vp/a"), Set.of("e1")).rows())
+        assertThat(new FlushTable(FlushKind.FIRST, rows)
+                        .withDecisions(Set.of("vp/a"), Set.of("e1"))
+                        .rows())
                 .extracting(row -> row.cell("status"))
                 .containsExactly("Not flushed: upload pending (forced)", "Not flushed: halted (skipped)");
     }

@@ -108,11 +108,7 @@ class PlannedFlushTest {
                         plan, sample(Map.of("a", "e1", "b", "e1"), large, volume("b", VolumeState.PENDING)), Set.of()))
                 .containsExactly(
                         DrainRow.ofDisk(
-                                "vp1/a",
-                                "e1",
-                                "upload pending",
-                                "root.raw of web01",
-                                OptionalLong.of(700 << 20)),
+                                "vp1/a", "e1", "upload pending", "root.raw of web01", OptionalLong.of(700 << 20)),
                         DrainRow.ofDisk("vp1/b", "e1", "upload pending", "", OptionalLong.empty()));
     }
 

@@ -16,7 +16,8 @@ class UploadProgressTest {
 
     private DrainRow poll(int minute, long bytes) {
         DrainRow row = DrainRow.ofDisk("vp/a", "e1", "upload pending", "a.raw of db", OptionalLong.of(bytes));
-        rows = UploadProgress.addTo(List.of(row), rows, Map.of("vp/a", "a.raw of db"), Instant.ofEpochSecond(60L * minute));
+        rows = UploadProgress.addTo(
+                List.of(row), rows, Map.of("vp/a", "a.raw of db"), Instant.ofEpochSecond(60L * minute));
         return rows.get(0);
     }
 

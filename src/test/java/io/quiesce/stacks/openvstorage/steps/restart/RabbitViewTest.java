@@ -85,7 +85,8 @@ class RabbitViewTest {
                 ASK,
                 AT);
 
-        assertThat(view.force()).isEqualTo("This would force m3, the first master in start order whose broker is down.");
+        assertThat(view.force())
+                .isEqualTo("This would force m3, the first master in start order whose broker is down.");
         assertThat(view.what())
                 .containsExactly(new RabbitView.ForcedBootRow("RabbitMQ boots without waiting for the others", "m3"));
     }

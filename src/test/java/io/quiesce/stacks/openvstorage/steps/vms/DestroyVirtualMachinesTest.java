@@ -56,7 +56,8 @@ class DestroyVirtualMachinesTest {
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
     private final ControllersInMemory locks = new ControllersInMemory();
-    private final NewPlans approved = new NewPlans(plans, (run, given) -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
+    private final NewPlans approved =
+            new NewPlans(plans, (run, given) -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(
             locks,
             plans,

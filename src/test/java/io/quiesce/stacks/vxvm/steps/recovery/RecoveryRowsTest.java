@@ -65,7 +65,8 @@ class RecoveryRowsTest {
 
     @Test
     void showsNoProgressWithoutAPercentageOrBlocks() {
-        assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 0).left()).isEqualTo("not started, or no progress reported");
+        assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 0).left())
+                .isEqualTo("not started, or no progress reported");
     }
 
     @Test

@@ -122,10 +122,7 @@ class LeaveWordingTest {
                         tuple(7, "vx-1", "unmount /raw"),
                         tuple(8, "vx-1", "check that every volume of every shared disk group is closed"),
                         tuple(9, "vx-2", "take over the master role"),
-                        tuple(
-                                10,
-                                "vx-1",
-                                "leave the cluster: VCS takes the group cvm offline"),
+                        tuple(10, "vx-1", "leave the cluster: VCS takes the group cvm offline"),
                         tuple(11, "vx-2, vx-3", "confirm that vx-1 has left the cluster"));
     }
 
@@ -215,7 +212,8 @@ class LeaveWordingTest {
     void ofARejoinWithoutARecordPutsNothingBackAndSaysSo() {
         PlanView view = rejoin(back(Actor.NONE, "", List.of()));
 
-        assertThat(view.others()).isEqualTo("No earlier leave is on record for this node, so there is nothing to restore.");
+        assertThat(view.others())
+                .isEqualTo("No earlier leave is on record for this node, so there is nothing to restore.");
         assertThat(view.steps())
                 .extracting(PlanRow::what)
                 .containsExactly(
