@@ -79,9 +79,10 @@ function why({ run, answer, cluster, decisions }) {
   const isRecord = Boolean(byId('record'));
   const further = leads ? state.problems.slice(1, isRecord ? Infinity : 1 + MAX_FURTHER_PROBLEMS) : [];
   const left = leads ? [state.headline, ...further.map(problem => problem.sentence)].join(' ') : afterRun;
+  const isNews = answer.tone !== 'good' && !(leads && state.off);
   const isLeftHalfDone = leads && (state.problems.length > 0 || cluster.openChanges.length > 0) && decisions.some(isAbort);
   return [
-    left && (answer.tone !== 'good' || isRecord) && element('p', {}, element('strong', { text: 'After this run: ' }), `${left} `,
+    left && (isNews || isRecord) && element('p', {}, element('strong', { text: 'After this run: ' }), `${left} `,
       byId('cluster-link') && element('a', { href: byId('cluster-link').href, text: 'Current state' })),
     isLeftHalfDone && element('p', {}, element('strong', { text: 'Nothing was rolled back.' })),
     cluster.reboots && element('p', { text: cluster.reboots }),
@@ -122,7 +123,7 @@ function showEffects({ cluster: { openChanges }, answer, run }) {
   setText(byId('effect-count'), `${counted(changes.length, 'change', 'changes')} made by Quiesce`);
   const cell = (label, text) => element('td', { 'data-label': label, text });
   fillIfChanged(byId('effects'), [changes, answer.tone], () => {
-    byId('effects-section').open = answer.tone !== 'good' || changes.some(change => !change.repair);
+    byId('effects-section').open = answer.tone === 'bad' || changes.some(change => !change.repair);
     return changeRows(changes).map(change => element('tr', {}, element('th', { scope: 'row', text: change.phrase }),
       cell('Node', change.nodes.length > 0 ? listed(change.nodes, MAX_NAMED_NODES, ', ') : 'whole cluster'),
       cell('Since', shortTime(change.since)), cell('Remedy', change.advice)));

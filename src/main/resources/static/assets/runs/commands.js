@@ -122,7 +122,7 @@ export class CommandRows {
       cell('q-node', command.node),
       cell('q-kind', kindOf(command)),
       element('span', { class: 'q-what' },
-        cell('q-step', [this.label(command), times > 1 && `${times} times`].filter(Boolean).join(', ')), ' ',
+        cell('q-step', [this.label(command), times > 1 && `ran ${times} times`].filter(Boolean).join(', ')), ' ',
         cell('q-line', inOneRow(command.line))),
       cell('q-result', this.runEndedAt && !command.outcome ? 'result unknown' : result(command)),
       cell('q-took', this.elapsedText(command)));

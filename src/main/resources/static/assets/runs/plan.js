@@ -80,7 +80,7 @@ function powerSentence({ plan, nodes, run }) {
     powersOff.length > 0 && `${powers} off ${named(powersOff)}.`,
     toPowerOn.length > 0 && `${powers} on ${named(toPowerOn)}.`,
     alreadyOn.length > 0 && `${named(alreadyOn)} ${alreadyOn.length === 1 ? 'is' : 'are'} already on.`,
-    staying.length > 0 && `${named(staying)} ${staying.length === 1 ? 'stays' : 'stay'} on.`,
+    staying.length > 0 && `Staying on: ${named(staying)}.`,
   ].filter(Boolean).join(' ');
 }
 

@@ -20,7 +20,7 @@ export class ResultTable {
   more = element('button', { type: 'button', class: 'q-link', onclick: () => { this.limit = Infinity; this.showRows(); } });
   element = element('section', { class: 'q-evidence' },
     element('div', { class: 'q-head' }, this.heading, this.filter),
-    element('div', { class: 'q-panel' }, scrollingTable('Result', this.head, this.body), this.more));
+    element('div', { class: 'q-panel' }, scrollingTable('Result', this.head, this.body, { class: 'q-list' }), this.more));
 
   /** @param {number} limit how many rows to show at first; rows with a problem come first */
   constructor(limit = FIRST_ROWS) {
@@ -49,7 +49,7 @@ export class ResultTable {
 /** @param {Row} row @param {Result} result */
 function tableRow({ key, ok, cells }, { columns, closed }) {
   const text = column => (column.type === 'TIME' && cells[column.key] ? moment(cells[column.key]) : cells[column.key]);
-  const row = element('tr', { title: key }, ...columns.map(column => element('td', { text: text(column) })));
+  const row = element('tr', { title: key }, ...columns.map(column => element('td', { 'data-label': column === columns[0] ? null : column.label, text: text(column) })));
   if (ok || closed) {
     row.lastChild.prepend(statusSign(ok ? 'ok' : 'critical', true));
   }

@@ -38,7 +38,7 @@ export function seriesLines({ run, series, cluster: { state } }) {
   const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
   const lines = run.ended ? [left.length > 0 && [strong('Remaining: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
     state && [strong(state.duringRun), ` Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`],
-    ...running.map(({ turn, step }) => step && [strong(`${turn}: `), `${step}.`]),
+    ...running.map(({ turn, step }) => step && [strong(`Current step on ${turn}: `), `${step}.`]),
     restsUntil && [`Waiting until ${shortTime(restsUntil)} before the next node.`],
     forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],
     forecast?.unreached > 0
@@ -105,15 +105,15 @@ export class SeriesPanel {
     setText(byId('pause'), pauseRequestedBy ? 'Do not pause' : `Pause ${when}`);
     setText(byId('pause-cost'), pausesNext
       ? `It pauses ${when}, as ${pauseRequestedBy ? `${pauseRequestedBy} asked` : 'planned'}. Somebody must then resume it.`
-      : `${current ? `${current.turn} is finished first. ` : ''}You can resume at any time.`);
+      : `${current ? `${current.turn} will finish first. ` : ''}You can resume at any time.`);
     show(byId('abort-cell'), goesOn);
     const changes = running.flatMap(child => child.changes);
     const changed = running.filter(child => child.changes.length > 0).map(child => child.turn);
     const names = listed(changed, MAX_NAMED_NODES);
-    fillIfChanged(byId('abort-cost'), names, () => ['Ends the series at once. ',
+    fillIfChanged(byId('abort-cost'), names, () => ['Ends the whole run at once. ',
       ...(changed.length === 0 ? []
         : [strong(`${names} ${changed.length > 1 ? 'are' : 'is'} left half done, and nothing is rolled back. `)]),
-      'A running patch goes on. The series cannot be resumed.']);
+      'A patch in progress is allowed to finish. You cannot resume.']);
     fillIfChanged(byId('abort-changes'), [names, changes], () => (changes.length === 0 ? [] : [
       element('p', {}, strong(`Sent for ${names} so far:`)),
       element('ul', {}, ...changes.map(text => element('li', { text })))]));

@@ -140,7 +140,7 @@ class AccessIT extends WithDecideRunbook {
             assertThat(cockpit.headers().firstValue("Content-Type").orElseThrow())
                     .startsWith("text/html");
             assertThat(cockpit.body())
-                    .contains("may use Cockpit", ">operator</a>", "href=\"/camunda/app/tasklist/default/\"");
+                    .contains("may use Cockpit", ">operator</button>", "href=\"/camunda/app/tasklist/default/\"");
             assertStatus(200, browser.get("/camunda/app/tasklist/default/"));
         }
 
@@ -175,7 +175,7 @@ class AccessIT extends WithDecideRunbook {
             "operator, 200, 200",
             "approver, 200, 200",
             "auditor, 200, 200",
-            "editor, 200, 403",
+            "editor, 200, 200",
             "admin, 200, 200"
         })
         void opensTheFrontPageAndTheRuns(String login, int front, int runs) {
@@ -313,7 +313,12 @@ class AccessIT extends WithDecideRunbook {
         void theLoginPageWorksWithoutScriptsAndInlineStyles() {
             HttpResponse<String> page = Browser.anonymous(port).get("/login?to=//evil.example/");
 
-            assertThat(page.body()).doesNotContain("<script").doesNotContain("style=");
+            assertThat(page.body())
+                    .contains("<form method=\"post\" action=\"/login\">")
+                    .as("the only script keeps the fragment of a link")
+                    .containsOnlyOnce("<script")
+                    .contains("login.js\"></script>")
+                    .doesNotContain("style=");
             assertThat(page.headers().firstValue("Content-Security-Policy"))
                     .hasValueSatisfying(
                             it -> assertThat(it).contains("default-src 'none'").doesNotContain("unsafe"));

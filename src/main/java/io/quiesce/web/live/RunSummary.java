@@ -124,7 +124,7 @@ public record RunSummary(
             return "When your work is done:";
         }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
-            return "Follow the warning first.";
+            return "Read the warning before you work on this cluster.";
         }
         if (tone == Tone.remarks) {
             return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)

@@ -24,6 +24,7 @@ public record ShownChange(
         return switch (kind) {
             case OpenChange.SHUTDOWN, OpenChange.REBOOT -> WAIT_OR_REBOOT;
             case OpenChange.PATCH, OpenChange.COMMAND -> "Wait until it has ended, then check the cluster again.";
+            case OpenChange.FAILED_PATCH -> "Fix the cause, then reboot the node with patching turned on.";
             default ->
                 repair == null
                         ? "Undo it by hand, then check the cluster again."

@@ -60,6 +60,14 @@ record Headline(Sign sign, String sentence, String detail) {
                 : new Headline(Sign.warning, warning, (sentence + " " + detail).strip());
     }
 
+    /** Names the clusters with a warning, because "off, as planned" alone would hide unflushed data. */
+    Headline withWarningsFor(List<String> clusters) {
+        String warning = "Read the warnings for %s below. ".formatted(Naming.firstFew(clusters, NAMED));
+        return clusters.isEmpty()
+                ? this
+                : new Headline(sign.isTrouble() ? sign : Sign.warning, sentence, (warning + detail).strip());
+    }
+
     private static List<Statement> troubles(List<ClusterNow> clusters, long stuck) {
         List<Statement> troubles = new ArrayList<>(firstFew(
                 clusters.stream()

@@ -212,8 +212,7 @@ public final class Overview {
         return new FrontPageContent(
                 time,
                 headline.withNodesAtRisk(rows.stream()
-                        .flatMap(row -> row.left().nodesAtRisk().stream())
-                        .toList()),
+                        .flatMap(row -> row.left().nodesAtRisk().stream()).toList()).withWarningsFor(rows.stream().filter(row -> !row.left().cautions().isEmpty()).map(row -> row.cluster().name()).toList()),
                 rows,
                 sites,
                 runsWithoutCluster(all, scheduled, atMost),

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What <i>Start…</i> offers for a cluster. Pure.
+ * What <i>Start a runbook…</i> offers for a cluster. Pure.
  *
  * <p>A runbook whose good end names another as {@code next} takes something down, and that other one brings it back.
  * The menu only advises: its knowledge may be old, so each runbook can still be started.

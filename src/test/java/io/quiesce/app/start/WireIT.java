@@ -28,7 +28,7 @@ class WireIT {
     void asksThePowerControlOfTheInventory() {
         assertThat(new Power(wire).on(NODE))
                 .isInstanceOfSatisfying(
-                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no BMC"));
+                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no usable BMC"));
     }
 
     @Test

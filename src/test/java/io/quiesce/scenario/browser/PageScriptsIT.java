@@ -347,7 +347,7 @@ class PageScriptsIT {
                   .map(row => `${row.querySelector('.q-kind').textContent}: ${row.querySelector('.q-step').textContent}`);
                 """;
 
-        assertThat(run(script)).isEqualTo(List.of("Change: Flush, 2 times", "Read-only: Flush", "Change: Flush"));
+        assertThat(run(script)).isEqualTo(List.of("Change: Flush, ran 2 times", "Read-only: Flush", "Change: Flush"));
     }
 
     /** An editor may translate a form. */

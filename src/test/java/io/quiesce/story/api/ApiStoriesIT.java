@@ -142,7 +142,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
                                 run + "/questions/" + approval.task(),
                                 new AnswerRequest("approve", null, plan.hash(), null)),
                 403,
-                "not answer");
+                "permission to answer");
         assertThat(hosts.changes()).isEmpty();
 
         body(answer(run, approval, "approve", plan.hash()), 200, Receipt.class);

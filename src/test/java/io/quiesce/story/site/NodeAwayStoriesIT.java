@@ -180,7 +180,7 @@ class NodeAwayStoriesIT extends BatteryStory {
                 .singleElement()
                 .asString()
                 .startsWith(NODE)
-                .contains("Keep its disks", "DTL");
+                .contains("Do not wipe or replace its disks", "DTL");
         hosts.ovs.fix(NODE, Fault.FROZEN_FLUSH);
         for (int restarts = isBeforePlan ? 2 : 1; restarts > 0; restarts--) {
             StoryRun restart = run("restart");

@@ -47,6 +47,15 @@ class HeadlineTest {
     }
 
     @Test
+    void pointsToTheWarningsOfEarlierRuns() {
+        Headline calm = headline(0, 0, cluster("a").checked(OK));
+
+        assertThat(calm.withWarningsFor(List.of())).isEqualTo(calm);
+        assertThat(calm.withWarningsFor(List.of("a")))
+                .isEqualTo(new Headline(Sign.warning, "a is healthy.", "Read the warnings for a below. No open questions."));
+    }
+
+    @Test
     void isNotGreenDuringAShutdown() {
         assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
                 .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is running.", "No open questions."));

@@ -11,7 +11,7 @@ public enum RestartCode implements FindingCode {
             + " is started, and there is nothing to compare with. If the masters went down in another order,"
             + " RabbitMQ may need help."),
     UNFLUSHED(
-            "{host} may hold data that is not in the backend: {data}. Keep its disks, and those of the nodes that hold its DTLs. Until it is back, start"
+            "{host} may hold data that is not in the backend: {data}. Do not wipe or replace its disks, or those of the nodes that hold its transaction logs (DTLs). Until it is back, start"
                     + " these virtual machines nowhere else. The restart verifies that the data arrives.",
             "host",
             "data"),

@@ -77,7 +77,7 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
 
     /** What people must know until a restart has seen the data in the backend. */
     public String warning() {
-        return "%s may hold data that is not in the backend: %s. Keep its disks, and those of the nodes that hold its DTLs. Do not start the virtual machines that use this data on another node; the restart runbook is safe."
+        return "%s may hold data that is not in the backend: %s. Do not wipe or replace its disks, or those of the nodes that hold its transaction logs (DTLs). Do not start the virtual machines that use this data on another node; the restart runbook is safe."
                 .formatted(holder(), what());
     }
 }

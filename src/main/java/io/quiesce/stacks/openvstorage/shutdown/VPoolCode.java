@@ -9,7 +9,7 @@ public enum VPoolCode implements FindingCode {
     POOL_UNLISTED("No node could list the volumes of this vPool: what lies in it is not known."),
     TOO_OLD_TO_LIST_CLIENTS(
             "Cannot check this vPool for network clients: the installed volumedriver client cannot list connections."
-                    + " Make sure that there are none, or they will lose their disks."),
+                    + " Make sure that there are none, or they will lose access to their disks."),
     CLIENTS_UNREAD(
             "Cannot check for clients that use {vpool} through this node: {reason}. Make sure that there are none.",
             "vpool",

@@ -30,7 +30,7 @@ public final class BeforeReboot {
         return open.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Before %s is rebooted or switched off, close its GAB ports (open: %s), or another node may panic."
+                        "Do not reboot or power off %s yet. First close its GAB ports (open: %s), or another node may panic."
                                         .formatted(node.node(), String.join(", ", open))
                                 + " 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
     }

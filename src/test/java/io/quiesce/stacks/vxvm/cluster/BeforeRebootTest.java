@@ -16,7 +16,7 @@ class BeforeRebootTest {
 
         assertThat(BeforeReboot.warning(cvm.member("vx2")))
                 .contains(
-                        "Before vx2 is rebooted or switched off, close its GAB ports (open: f, h), or another node may"
+                        "Do not reboot or power off vx2 yet. First close its GAB ports (open: f, h), or another node may"
                                 + " panic. 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
     }
 
