@@ -297,7 +297,7 @@ class PlanLists {
     const mark = markOf(step);
     const classes = [`plan-kind-${step.kind}`, mark && `plan-edited plan-${mark}`, drawn?.status && 'plan-past'];
     return element('li', { class: classes.filter(Boolean).join(' ') },
-      element('span', { class: 'plan-order', text: step.order ?? '' }),
+      element('span', { class: 'plan-order', text: step.order ? `${step.order}.` : '' }),
       element('span', { class: 'plan-label', text: KINDS[step.kind] }),
       element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)]),
         step.irreversible ? element('span', { class: 'plan-tag plan-forceful', text: 'Irreversible' }) : null,

@@ -126,7 +126,7 @@ class WaitingStoriesIT extends SeriesStory<ScriptedHosts> {
         try {
             StoryRun run = approved(SHUTDOWN);
             time.pass(WAIT.plusMinutes(50));
-            assertThat(run.page("live").toString()).contains("waits for the cluster until");
+            assertThat(run.page("live").toString()).contains("waiting for the cluster lock until");
 
             assertMissed(run, "year end");
         } finally {
