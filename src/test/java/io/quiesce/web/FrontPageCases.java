@@ -103,9 +103,7 @@ interface FrontPageCases extends TidyUpRuns {
                 .as("the first of what is stuck")
                 .isEqualTo(front.indexOf("q-warn\">the oldest broom"))
                 .isPositive();
-        assertThat(front)
-                .containsPattern("href=\"/\\?all=true\">\\d+ more</a>")
-                .containsPattern("href=\"/\\?all=true\">\\d+ more, which began earlier</a>");
+        assertThat(front).containsPattern("(?s)(href=\"/\\?all=true\">\\d+ more</a>.*){2}");
         assertThat(get("arno", "/?all=true").body())
                 .contains("href=\"/runs/" + first + "\"")
                 .doesNotContain(" more</a>");

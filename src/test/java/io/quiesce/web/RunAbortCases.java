@@ -60,7 +60,7 @@ interface RunAbortCases extends TidyUpRuns {
         assertThat(abort("edda", run, "{\"reason\":\"x\"}").statusCode()).isEqualTo(403);
         assertThat(live("aude", run).at("/notes").findValuesAsText("text"))
                 .containsExactly(
-                        "edda was refused: Only operators, approvers, auditors and administrators may view runs.",
+                        "edda was refused: Only operators, approvers, auditors and administrators may view runs. Editors may read the plan-only runs that they started.",
                         "aude was refused: Only operators and administrators may abort a run.",
                         "arno was refused: Only operators and administrators may abort a run.");
     }

@@ -212,7 +212,12 @@ public final class Overview {
         return new FrontPageContent(
                 time,
                 headline.withNodesAtRisk(rows.stream()
-                        .flatMap(row -> row.left().nodesAtRisk().stream()).toList()).withWarningsFor(rows.stream().filter(row -> !row.left().cautions().isEmpty()).map(row -> row.cluster().name()).toList()),
+                                .flatMap(row -> row.left().nodesAtRisk().stream())
+                                .toList())
+                        .withWarningsFor(rows.stream()
+                                .filter(row -> !row.left().cautions().isEmpty())
+                                .map(row -> row.cluster().name())
+                                .toList()),
                 rows,
                 sites,
                 runsWithoutCluster(all, scheduled, atMost),

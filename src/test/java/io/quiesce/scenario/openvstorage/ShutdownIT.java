@@ -59,7 +59,7 @@ class ShutdownIT extends ScenarioIT {
                 .containsPattern("\"size\":\"[0-9.]+ [KMG]iB\"");
         Desk.Answer byTheSame = run.answer("approver", "Task_ConfirmForce", Map.of("decision", "confirm"));
         assertThat(byTheSame.ok()).isFalse();
-        assertThat(byTheSame.message()).contains("another person than approver");
+        assertThat(byTheSame.message()).contains("someone other than approver");
         Desk admin = new Desk(port, "admin");
         assertThat(run.answer("admin", "Task_ConfirmForce", Map.of("decision", "confirm"))
                         .message())

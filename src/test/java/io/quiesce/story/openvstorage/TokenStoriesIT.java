@@ -105,8 +105,8 @@ class TokenStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(answer(ownToken, run, "force-off").status()).isEqualTo(200);
 
         StoryRun.Question confirmation = run.asks("Task_ConfirmForce");
-        confirmation.refuses("solo", "confirm", "another person than solo");
-        assertThat(answer(ownToken, run, "confirm").message()).contains("another person than solo");
+        confirmation.refuses("solo", "confirm", "someone other than solo");
+        assertThat(answer(ownToken, run, "confirm").message()).contains("someone other than solo");
         assertThat(answer(serviceToken, run, "confirm").message()).isEqualTo(ServiceAccounts.NO_PERSON);
         confirmation.answerAs("approver", "refuse");
         run.asks(BY_HAND);

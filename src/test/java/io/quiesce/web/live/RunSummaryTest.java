@@ -191,7 +191,8 @@ class RunSummaryTest {
         Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
 
         assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("No action needed.");
-        assertThat(after(left(CheckStatus.OK, ports), true).todo()).isEqualTo("Read the warning before you work on this cluster.");
+        assertThat(after(left(CheckStatus.OK, ports), true).todo())
+                .isEqualTo("Read the warning before you work on this cluster.");
     }
 
     @Test

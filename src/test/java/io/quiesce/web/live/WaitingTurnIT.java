@@ -19,7 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @InEngine
 class WaitingTurnIT {
 
-    private static final String WAITS = "A step waits for its turn";
+    private static final String WAITS = "A step is queued";
 
     @Autowired
     Runs runs;

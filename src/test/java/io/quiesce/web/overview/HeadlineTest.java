@@ -52,7 +52,8 @@ class HeadlineTest {
 
         assertThat(calm.withWarningsFor(List.of())).isEqualTo(calm);
         assertThat(calm.withWarningsFor(List.of("a")))
-                .isEqualTo(new Headline(Sign.warning, "a is healthy.", "Read the warnings for a below. No open questions."));
+                .isEqualTo(new Headline(
+                        Sign.warning, "a is healthy.", "Read the warnings for a below. No open questions."));
     }
 
     @Test
