@@ -155,7 +155,8 @@ public final class DrawnPlanner {
             case SharedSteps.START_APPLICATIONS -> addStart(act);
             case SharedSteps.SHUT_DOWN_HOSTS ->
                 addCommand(act, disruption(act, "shut down", List.of()), PlannedPower.OFF);
-            case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, new Sent("power on", List.of(), true), PlannedPower.ON);
+            case SharedSteps.SWITCH_ON_HOSTS ->
+                addCommand(act, new Sent("switch on", List.of(), true), PlannedPower.ON);
             case SharedSteps.PATCH_HOSTS ->
                 linesOf(act, RebootOption.PATCH)
                         .ifPresent(

@@ -4,6 +4,7 @@ import static io.quiesce.scenario.engines.Upgrade.HOSTS;
 import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
@@ -18,8 +19,20 @@ class OpenChangesOfFormat5IT extends ChangesLeftOpen {
     }
 
     @Test
-    void aWaitingRestartUndoesTheShutdown() {
-        assertUndoesTheShutdown(upgrade.earlierRun(HOSTS, "hosts-restart"));
+    void aWaitingRestartAsksAgainOnlyBecauseItsRunbookIsNew() {
+        Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
+        restart.awaitTask("Task_ApprovePlan");
+        assertThat(new Desk(upgrade.port(), "auditor")
+                        .get("/runs/" + restart.id() + "/plan.json")
+                        .body()
+                        .path("changes"))
+                .singleElement()
+                .asString()
+                .contains("new version");
+
+        restart.approve();
+
+        assertUndoesTheShutdown(restart);
     }
 
     @Test

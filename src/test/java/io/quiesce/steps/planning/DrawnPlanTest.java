@@ -274,6 +274,16 @@ class DrawnPlanTest {
                         tuple("n1", PlannedPower.OFF), tuple("n2", PlannedPower.OFF), tuple("n3", PlannedPower.ON));
     }
 
+    /** The gate compares this text with the one that an earlier release has stored. */
+    @Test
+    void aPowerOnKeepsItsReleasedText() {
+        DrawnAct powerOn = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3"));
+
+        assertThat(ReleasedRows.of(plan(powerOn).rows()))
+                .extracting(DrawnRow::what)
+                .containsExactly("switch on");
+    }
+
     private static WholePlan whole(DrawnAct... acts) {
         return new WholePlan(
                 new SurveyedDiagram("test-ovs", false, List.of()), plan(acts).rows());
