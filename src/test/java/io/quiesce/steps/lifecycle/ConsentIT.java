@@ -209,7 +209,8 @@ class ConsentIT {
                 SCRIPT);
         answer("olga", "Task_Wait", "destroy");
 
-        assertThatThrownBy(() -> answer("olga", "Task_Second", "confirm")).hasMessageContaining("another person");
+        assertThatThrownBy(() -> answer("olga", "Task_Second", "confirm"))
+                .hasMessageContaining("someone other than olga");
     }
 
     private void startDrain(List<DrainRow> rows) {

@@ -154,7 +154,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(end.next()).isEqualTo("hosts-restart");
         assertThat(end.activities()).isNotEmpty().allMatch(activity -> activity.ended() != null);
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
-        assertRefused(answer(run, approval, "approve", plan.hash()), 409, "over");
+        assertRefused(answer(run, approval, "approve", plan.hash()), 409, "already closed");
         assertThat(body(operator.get(Routes.RUNS + "?cluster=hosts&runbook=" + SHUTDOWN), 200, RunPage.class)
                         .runs())
                 .contains(end.run());
