@@ -60,10 +60,12 @@ class AddedStepsStoriesIT extends Story<ScriptedOpenVStorage> {
 
         JsonNode plan = plan(new EditedRunbook("open-vstorage-restart")
                 .change("Call_PowerOnMasters", "Call_First", "echo first")
-                .change("Call_PowerOnExtras", "Call_Second", "echo second"));
+                .change("Call_PowerOnExtras", "Call_Second", "echo second")
+                .change("Task_WaitForBackend", "Call_Third", "echo third"));
 
         assertThat(plan.path("steps").toString())
-                .containsSubsequence("Arakoon", "echo first", "RabbitMQ", "ovs-e1", "echo second", "vPools", "virsh");
+                .containsSubsequence("Arakoon", "echo first", "RabbitMQ", "ovs-e1", "echo second", "vPools", "virsh")
+                .containsSubsequence("echo second", "wait for the backend", "echo third", "vPools");
     }
 
     private JsonNode plan(EditedRunbook runbook) throws IOException {

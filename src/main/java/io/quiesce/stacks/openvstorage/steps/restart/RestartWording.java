@@ -74,12 +74,14 @@ final class RestartWording {
                 .forEach(node -> table.add(
                         node, "master", change, "start RabbitMQ if it does not run", ShownCommands.START_RABBITMQ));
         switchOn.add(plan.extras(), "extra", "it answers");
+        table.nextStep("waitForBackend");
+        table.add("all", null, StepKind.wait, "wait for the backend");
         table.nextStep("lookAtServices");
         table.add(
                 "all",
                 null,
                 change,
-                "wait for the backend, check services and vPools, start what is down",
+                "check services and vPools, start what is down",
                 ShownCommands.REPAIR);
         table.nextStep("startVirtualMachines");
         plan.machines().stream()
