@@ -25,6 +25,7 @@ final class FlushTable {
     private static final String SNAPSHOT = "snapshot";
     private static final String SEEN = "seenAt";
     private static final String STATUS = "status";
+    private static final String DECISION = "decision";
     private static final List<ResultColumn> COLUMNS = List.of(
             ResultColumn.text(DISK, "Disk"),
             ResultColumn.text("guest", "Guest"),
@@ -61,13 +62,15 @@ final class FlushTable {
         return table(before.values().stream().map(row -> {
             List<String> names = List.of(row.key(), row.key().replaceFirst("/.*", ""), row.node());
             boolean isForced = names.stream().anyMatch(forced::contains);
-            String mark = isForced ? " (forced)" : " (skipped)";
             if (row.ok()
-                    || row.text().endsWith(mark)
+                    || !row.cell(DECISION).isEmpty()
                     || !(isForced || names.stream().anyMatch(skipped::contains))) {
                 return row;
             }
             Map<String, String> cells = new HashMap<>(row.cells());
+            String decision = isForced ? "forced" : "skipped";
+            String mark = " (" + decision + ")";
+            cells.put(DECISION, decision);
             cells.put(STATUS, row.cell(STATUS) + mark);
             return new ResultRow(row.key(), row.node(), false, row.text() + mark, cells);
         }));

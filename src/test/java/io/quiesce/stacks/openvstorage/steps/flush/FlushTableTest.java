@@ -101,8 +101,10 @@ class FlushTableTest {
     @Test
     void saysWhichVolumesWereForcedOrSkipped() {
         poll(sample(VolumeState.PENDING, VolumeState.HALTED));
+        // the step may run again after a crash
+        List<ResultRow> marked = new FlushTable(FlushKind.FIRST, rows).withDecisions(Set.of("vp/a"), Set.of("e1")).rows();
 
-        assertThat(new FlushTable(FlushKind.FIRST, rows)
+        assertThat(new FlushTable(FlushKind.FIRST, marked)
                         .withDecisions(Set.of("vp/a"), Set.of("e1"))
                         .rows())
                 .extracting(row -> row.cell("status"))
