@@ -35,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PowerControlsTest {
 
+    /** A DNS label has at most 63 characters, so the resolver fails without sending a query. */
+    static final URI UNRESOLVABLE = URI.create("http://" + "x".repeat(64) + ".invalid");
+
     private static final String WEB01 = "e41e3fe3-08ea-4360-aeb0-511315a5bb8e";
     private static final Duration PLENTY = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -310,8 +313,8 @@ class PowerControlsTest {
         Files.writeString(folder.resolve("pw"), "s3cret");
 
         assertThat(whyUnknown(
-                        reading(redfish("1", URI.create("https://bmc.invalid"))).get()))
-                .contains("name of the BMC at https://bmc.invalid does not resolve");
+                        reading(redfish("1", UNRESOLVABLE)).get()))
+                .contains("name of the BMC at " + UNRESOLVABLE + " does not resolve");
     }
 
     @Test

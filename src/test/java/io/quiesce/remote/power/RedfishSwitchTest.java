@@ -281,7 +281,7 @@ class RedfishSwitchTest {
         assertThat(whyPowerOnIsNotSent(runner(redfish(closed, "1", RedfishLogin.BASIC), PLENTY)))
                 .isEqualTo(Reason.REFUSED);
         assertThat(whyPowerOnIsNotSent(
-                        runner(redfish(URI.create("https://bmc.invalid"), "1", RedfishLogin.BASIC), PLENTY)))
+                        runner(redfish(PowerControlsTest.UNRESOLVABLE, "1", RedfishLogin.BASIC), PLENTY)))
                 .isEqualTo(Reason.UNREACHABLE);
     }
 
