@@ -186,6 +186,25 @@ class DownAndBackIT extends SharedRunIT {
         pages.seesNoError();
     }
 
+    /** The server folds repeated commands in SQL, and a saved record does so in JavaScript. */
+    @Test
+    void aSavedRecordListsTheCommandsOfAStepLikeTheServer(@TempDir Path folder) throws IOException {
+        pages.logIn(port, "auditor", "lab");
+        pages.open(port, "/runs/" + shutdown.id());
+        String served = commandsOfTheFlush();
+
+        pages.openRecord(port, shutdown, folder);
+
+        assertThat(commandsOfTheFlush()).isEqualTo(served);
+    }
+
+    private String commandsOfTheFlush() {
+        pages.see(By.partialLinkText("Flush volumes")).click();
+        pages.sees(By.cssSelector("#step h2"), "Flush volumes");
+        pages.sees(By.cssSelector("#step .q-commands"), " times");
+        return pages.see(By.cssSelector("#step .q-commands")).getText();
+    }
+
     @Test
     void aSharedLinkOpensItsStepAfterTheLogin() {
         pages.open(port, "/runs/" + shutdown.id() + "#step=Call_StopVirtualMachines");
