@@ -1,5 +1,6 @@
 package io.quiesce.scenario.bench;
 
+import io.quiesce.record.audit.HostIndexMigration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
@@ -104,6 +105,12 @@ class AuditBench {
                 statement.execute(FILL.formatted(EVENTS, numbers));
                 statement.execute("insert into sealed_event select x, x / 1000 from " + numbers);
             }
+            statement.execute("analyze");
+            long began = System.nanoTime();
+            connection.setAutoCommit(false);
+            new HostIndexMigration(connection).run();
+            connection.setAutoCommit(true);
+            System.out.printf("%nhost index built in %d s%n", (System.nanoTime() - began) / 1_000_000_000);
             statement.execute("analyze");
         }
     }

@@ -1,0 +1,23 @@
+package io.quiesce.record.audit;
+
+import org.flywaydb.core.api.migration.Context;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.Flyway;
+import java.sql.Connection;
+/** Repeats the migration that fills the host index, for events that a test has inserted with SQL. */
+public record HostIndexMigration(Connection connection) implements Context {
+
+    public void run() {
+        new HostsOfEarlierEvents().migrate(this);
+    }
+
+    @Override
+    public Configuration getConfiguration() {
+        return Flyway.configure();
+    }
+
+    @Override
+    public Connection getConnection() {
+        return connection;
+    }
+}
