@@ -15,8 +15,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds leases whose run has disappeared without notice, and starts the clean-up. Also deletes phases that have
- * outlived their run, because they would go on unwatched.
+ * Finds cluster locks whose run has disappeared, and starts the clean-up. Also deletes phases that have outlived their
+ * run, because they would go on unwatched.
  */
 @Component
 final class Reconciler {
@@ -82,7 +82,7 @@ final class Reconciler {
 
     private void checkLeases() {
         for (Lease lease : leases.ofAllRuns()) {
-            // a run that reached its end since the list was read gave its lease back in the same transaction
+            // a run that has ended since the list was read released its lock in the same transaction
             if (!isActive(lease.runId())
                     && !leases.isEffectUnknown(lease.runId())
                     && leases.ofRunIfAny(lease.runId()).isPresent()

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The tables of subjects and of their requests to join an account. Thread-safe. */
+/** Stores the identities from LDAP and OpenID Connect, and their requests to be linked to an account. Thread-safe. */
 @Component
 final class SubjectRows {
 
@@ -37,7 +37,7 @@ final class SubjectRows {
         return select("where user_id = ? order by source", user);
     }
 
-    /** Makes changes of one account wait for each other, also on several engines. */
+    /** Returns the account's subjects and locks their rows, so that concurrent updates wait, on any engine. */
     List<Subject> lock(String user) {
         return select("where user_id = ? order by source for update", user);
     }

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @ConditionalOnProperty("quiesce.oidc.issuer")
 class OidcConfiguration {
 
-    /** From the settings, because a request's Host header is the client's choice. */
+    /** The public address of Quiesce. It comes from the settings, because a client can forge the Host header. */
     private final String home;
 
     OidcConfiguration(@Value("${quiesce.address:}") String address, OidcSettings settings) {

@@ -67,7 +67,7 @@ final class RefreshTokens {
                 .list();
     }
 
-    /** Reserves a due token for this engine. A provider that rotates tokens takes a second use of one for theft. */
+    /** Reserves a due token for this engine. A provider that rotates tokens treats a second use as theft. */
     boolean claim(Row row, Instant now, Instant until) {
         return jdbc.sql("update oidc_refresh_token set due_at = ?" + SAME_ROW + " and due_at <= ?")
                         .params(time(until), issuer, row.subject(), row.encrypted(), time(now))

@@ -51,7 +51,7 @@ final class CountQueries {
             group by coalesce(c.group_id, '')"""
                     .formatted(EngineViews.TASKS, EngineViews.CANDIDATES);
 
-    /** Starts from the leases, because only a run that holds a lease can drain. */
+    /** Starts from the cluster locks (table {@code lease}), because only a run that holds one can drain. */
     private static final String DRAINS =
             """
             select latest.cluster, s.unit, sum(s.remaining)

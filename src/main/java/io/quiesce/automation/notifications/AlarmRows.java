@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores which matters form a cluster's alarm. Each message is a matter whose topic is the name of the cluster. */
+/**
+ * Groups messages into one alarm per cluster. Each message has its own notification thread, a row of {@code matter}.
+ * The rows of an alarm have the cluster's name in the column {@code topic}.
+ */
 @Component
 final class AlarmRows {
 

@@ -16,7 +16,10 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes the table of matters. Joins the engine's tables to see whether a matter is still open. */
+/**
+ * Stores the notification threads, in the table {@code matter}. Joins the engine's tables to see whether the question
+ * or incident behind a thread is still open.
+ */
 @Component
 final class MatterRows {
 
@@ -29,7 +32,7 @@ final class MatterRows {
             order by since"""
                     .formatted(EngineViews.TASKS);
 
-    /** A read-only run ends by itself. */
+    /** Ignores read-only runs: they end by themselves after an incident, so nobody needs to be notified. */
     private static final String INCIDENTS =
             """
             select run, id as subject, since from %s i
@@ -45,7 +48,7 @@ final class MatterRows {
             where w.state = 'STUCK' and w.activity_instance_id is null
               and not exists (select 1 from matter m where m.subject = w.id)""";
 
-    /** Skips matters without {@code due_at}. They are questions of {@link Appeal}, which have no task. */
+    /** Skips threads without {@code due_at}. They are questions of {@link Appeal}, which have no task. */
     private static final String GONE =
             """
             select * from matter m
@@ -62,8 +65,8 @@ final class MatterRows {
     }
 
     /**
-     * Records the end of a run in the caller's transaction, unless it is read-only, or a child whose series tells of
-     * its own end. A second call changes nothing and does not throw.
+     * Records the end of a run in the caller's transaction. Ignores read-only runs, and child runs, whose series sends
+     * one notification when it ends. A second call changes nothing and does not throw.
      */
     void recordEnd(String run, Instant now) {
         String silent =
@@ -76,7 +79,9 @@ final class MatterRows {
         }
     }
 
-    /** Like {@link #recordEnd}, but the caller queues the notices. Returns empty if the subject is already known. */
+    /**
+     * Like {@link #recordEnd}, but the caller queues the notifications. Returns empty if the subject is already known.
+     */
     Optional<Matter> recordOnce(NoticeKind kind, String subject, String run, Instant now) {
         if (of(subject).isPresent()) {
             return Optional.empty();
@@ -85,7 +90,7 @@ final class MatterRows {
         return of(subject);
     }
 
-    /** Records a question that belongs to no run. The caller queues the notices and later closes the matter. */
+    /** Records a question that belongs to no run. The caller queues the notifications and later closes the thread. */
     Matter recordAppeal(String subject, Instant now) {
         insert(NoticeKind.QUESTION, "", subject, now, null, null);
         return of(subject).orElseThrow();
@@ -96,7 +101,7 @@ final class MatterRows {
         return jdbc.sql(sql).param(subject).query(MatterRows::matter).optional();
     }
 
-    /** Records a matter for each new question, incident and stuck clean-up. */
+    /** Opens a thread for each new question, incident and stuck clean-up. */
     void recordNew(Instant now) {
         recordNew(NoticeKind.QUESTION, QUESTIONS, now);
         recordNew(NoticeKind.STUCK, INCIDENTS, now);
@@ -132,12 +137,12 @@ final class MatterRows {
                 .update();
     }
 
-    /** Returns the open matters whose task, incident or stuck clean-up is gone. */
+    /** Returns the open threads whose task, incident or stuck clean-up is gone. */
     List<Matter> gone() {
         return jdbc.sql(GONE).query(MatterRows::matter).list();
     }
 
-    /** Returns the matters for which a notice is due, oldest first. */
+    /** Returns the threads for which a notification is due, oldest first. */
     List<Matter> due(Instant now) {
         String sql = "select * from matter where due_at <= ? order by since, no";
         return jdbc.sql(sql).param(time(now)).query(MatterRows::matter).list();
@@ -156,7 +161,7 @@ final class MatterRows {
                 == 1;
     }
 
-    /** Marks the matter as over. Returns false if it was already closed, for example by another engine. */
+    /** Closes the thread. Returns false if it was already closed, for example by another engine. */
     boolean close(Matter matter, Instant now) {
         String sql = "update matter set over_at = ?, due_at = null where no = ? and over_at is null";
         return jdbc.sql(sql).param(time(now)).param(matter.no()).update() == 1;

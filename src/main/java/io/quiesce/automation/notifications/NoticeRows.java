@@ -20,7 +20,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class NoticeRows {
 
-    /** The state of a requeued message. It is dropped if its matter is over, or it could follow the all-clear. */
+    /**
+     * The state of a requeued message. It is dropped if its thread is closed, so that it cannot follow the all-clear.
+     */
     private static final String REQUEUED =
             """
             case when stage <> 'OVER' and exists (
@@ -68,7 +70,7 @@ final class NoticeRows {
 
     /**
      * Claims a message for this engine. Returns false if another engine was faster, or is still sending these groups an
-     * earlier message about the matter or alarm. The all-clear must not overtake the first notice.
+     * earlier message of the same thread or alarm. The all-clear must not overtake the first notification.
      */
     boolean claim(QueuedNotice notice, String engine) {
         String sql =
@@ -106,7 +108,7 @@ final class NoticeRows {
         update(sql, notice.no(), engine);
     }
 
-    /** Drops the unsent messages about a matter, because they are out of date. */
+    /** Drops the unsent messages of a thread, because they are out of date. */
     void dropWaiting(Matter matter) {
         update("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'", matter.no());
     }
@@ -127,13 +129,13 @@ final class NoticeRows {
         return jdbc.sql(sql).update();
     }
 
-    /** Returns the groups whose webhook was called about this matter, successfully or not. */
+    /** Returns the groups whose webhook was called for this thread, successfully or not. */
     Set<String> calledGroups(Matter matter) {
         String sql = "select distinct to_groups from notice where matter_no = ? and way = 'WEBHOOK' and tries > 0";
         return groups(sql, matter.no());
     }
 
-    /** Returns the groups that were sent any notice about this run or its children, successfully or not. */
+    /** Returns the groups that were sent any notification about this run or its children, successfully or not. */
     Set<String> toldGroups(String run) {
         String sql =
                 """

@@ -15,7 +15,10 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.jdbc.support.KeyHolder;
 import org.springframework.stereotype.Component;
 
-/** The table of approvals in advance. Each update is one statement that checks the expected state. */
+/**
+ * Stores the approvals in advance, which let Quiesce shut clusters down unattended in a power failure. Each update is
+ * one statement that checks the expected state.
+ */
 @Component
 public final class Approvals {
 
@@ -55,7 +58,7 @@ public final class Approvals {
         return Objects.requireNonNull(no.getKey()).longValue();
     }
 
-    /** False if the approval has changed since the person looked at it. */
+    /** Returns false if the request is already approved or withdrawn, or if this person made it. */
     boolean approve(long no, String person) {
         String sql =
                 """

@@ -14,7 +14,10 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the outlook of each cluster and site that is approved in advance. Uses the caller's transaction. */
+/**
+ * Stores what a power failure would do to each cluster and site that is approved in advance, as a plan-only run last
+ * predicted it. Uses the caller's transaction.
+ */
 @Component
 final class OutlookRows {
 

@@ -33,7 +33,7 @@ final class PowerFailureRows {
         return select("settled = ?", false).list();
     }
 
-    /** Makes reports and moves wait until the caller's transaction ends. */
+    /** Locks the cluster's row, so that new reports and the battery loop wait until the caller's transaction ends. */
     void lock(String cluster) {
         select("cluster = ? for update", cluster).list();
     }
@@ -65,7 +65,7 @@ final class PowerFailureRows {
                 back_at = null, in_doubt = false, settled = (settled or ?), version = version + 1 where cluster = ?"""
                 : "insert into power_failure (failed_at, reported_at, reported_by, settled, cluster) values (?, ?, ?, ?, ?)";
         try {
-            // a new failure is stored as settled, so that the report makes its first move, and not a timer
+            // a new failure is stored as settled, so that the timer skips it and the caller reacts to it first
             jdbc.sql(sql)
                     .param(same.map(failure -> failure.failedAt().atOffset(ZoneOffset.UTC))
                             .orElse(now))
@@ -76,7 +76,10 @@ final class PowerFailureRows {
         }
     }
 
-    /** Takes the right to make one move. Returns false if a report or another engine has come in between. */
+    /**
+     * Reserves the next reaction to this failure for the caller. Returns false if a report or another engine has
+     * changed the row since it was read.
+     */
     boolean claim(PowerFailure failure, boolean settles) {
         return update("settled = ? where cluster = ? and version = ?", settles, failure.cluster(), failure.version());
     }
@@ -86,7 +89,7 @@ final class PowerFailureRows {
         update("failed_at = reported_at where cluster = ?", cluster);
     }
 
-    /** Does nothing if there is a newer report. */
+    /** Marks it as uncertain whether the power is still out. Does nothing if there is a newer report. */
     void doubt(PowerFailure failure) {
         update(
                 "in_doubt = true where cluster = ? and reported_at = ?",
@@ -99,7 +102,7 @@ final class PowerFailureRows {
         update("refused_at = ? where cluster = ?", OffsetDateTime.now(clock), cluster);
     }
 
-    /** Returns false if the power was not out. */
+    /** Records that the power is back. Returns false if it was not out. */
     boolean back(String cluster, String person) {
         String change = "back_at = ?, reported_by = ?, settled = false where cluster = ? and back_at is null";
         return update(change, OffsetDateTime.now(clock), person, cluster);

@@ -24,8 +24,10 @@ final class PowerFailureRuns implements AutomaticAnswers {
     private static final String IS_TOLD = "exists (select 1 from power_failure_question q where q.task_id = t.id)";
 
     /**
+     * Ties a shutdown run to a power failure.
+     *
      * @param isOwn whether Quiesce has started the run, and not a person
-     * @param reportedAt the last report that the run has been joined to
+     * @param reportedAt the time of the last report that was linked to the run
      * @param replaced how many runs it has replaced to get a new plan
      */
     record Link(String run, String cluster, boolean isOwn, Instant reportedAt, int replaced) {
@@ -35,7 +37,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
         }
     }
 
-    /** @param isTold whether an alarm has left the task to people */
+    /** @param isTold whether an alarm has already asked people to answer the task */
     record OpenTask(String id, String key, String name, String run, boolean isClaimed, boolean isTold) {
 
         boolean isPlan() {
@@ -47,7 +49,11 @@ final class PowerFailureRuns implements AutomaticAnswers {
         }
     }
 
-    /** @param reported the cluster or site whose shutdown waits for the run */
+    /**
+     * A run that must give up its cluster lock, so that the emergency shutdown can start.
+     *
+     * @param reported the cluster or site whose shutdown waits for the run
+     */
     record Yielding(String run, String reported, String reportedBy, Instant since) {}
 
     private final JdbcClient jdbc;
@@ -58,7 +64,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
         this.clock = clock;
     }
 
-    /** Joins a run to the last report. For a run that is known already, nothing else changes. */
+    /** Links a run to the failure's last report. For a run that is already linked, only that time is updated. */
     void join(String run, PowerFailure failure, boolean isOwn, int replaced) {
         OffsetDateTime reported = failure.reportedAt().atOffset(ZoneOffset.UTC);
         String update = "update power_failure_run set reported_at = ? where root_id = ?";
@@ -106,7 +112,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
                 .update();
     }
 
-    /** Whether this run or its parent yields. */
+    /** Whether this run or its parent must make way for an emergency shutdown. */
     boolean yields(String run) {
         String sql =
                 "select count(*) from yielding_run where root_id = ? or root_id in (select parent_id from child_run where child_id = ?)";

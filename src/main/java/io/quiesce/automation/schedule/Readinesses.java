@@ -17,7 +17,7 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The last answer of each scheduled plan-only run. Thread-safe; works in the caller's transaction. */
+/** Stores the latest result of each scheduled plan-only run. Thread-safe; works in the caller's transaction. */
 @Component
 public final class Readinesses implements NeededRuns {
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the silences. Thread-safe. */
+/** Stores which run silences the monitoring alerts of which node. Thread-safe. */
 @Component
 final class SilenceRows {
 
@@ -20,7 +20,7 @@ final class SilenceRows {
         this.jdbc = jdbc;
     }
 
-    /** Gives the node's silence to the run, and returns false if the run has it already. */
+    /** Assigns the node's silence to the run. Returns false if the run already owns it. */
     boolean want(String cluster, String node, String runId, Instant now) {
         Optional<String> owner = jdbc.sql("select root_id from silence where cluster = ? and node = ?")
                 .params(cluster, node)
@@ -81,7 +81,7 @@ final class SilenceRows {
                 .update();
     }
 
-    /** Returns true only the first time for a run. */
+    /** Marks that the run has a note about a failed silence. Returns true only the first time. */
     boolean noteFailure(String runId) {
         return jdbc.sql("update silence set is_noted = true where root_id = ? and not is_noted")
                         .param(runId)
@@ -89,7 +89,7 @@ final class SilenceRows {
                 > 0;
     }
 
-    /** Returns the runs that have a question open, or a step that has broken. */
+    /** Returns the runs that have an open question or an incident. */
     Set<String> runsThatWait() {
         String sql = "select run from %s t union select run from %s i where run is not null"
                 .formatted(EngineViews.TASKS, EngineViews.INCIDENTS);

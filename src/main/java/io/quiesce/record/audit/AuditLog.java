@@ -82,8 +82,8 @@ public final class AuditLog {
     }
 
     /**
-     * Records a login or a refusal in a transaction of its own, and folds {@link Repeats}. If the database fails, the
-     * event is recorded later, as a repeat: people must be able to log in when its disk is full.
+     * Records a login or a refusal in a transaction of its own. {@link Repeats} are counted and summarised later. If
+     * the database fails, the event is treated as a repeat: people must be able to log in when its disk is full.
      *
      * @return false if the event is only counted, as a repeat
      */
@@ -116,7 +116,7 @@ public final class AuditLog {
     }
 
     private synchronized void recordRepeats(Instant begunBy) {
-        // while the database fails, the periods stay open, which bounds the memory
+        // while the database fails, repeats are only counted and no summaries pile up in memory
         if (commitSummaries()) {
             summaries.addAll(repeats.close(begunBy));
             commitSummaries();

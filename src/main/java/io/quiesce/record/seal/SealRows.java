@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes the tables of the chain. It locks no row that anything but a seal writes. */
+/** Reads and writes the tables of the seal chain. It locks only rows that nothing but sealing writes. */
 @Component
 final class SealRows {
 
@@ -181,7 +181,10 @@ final class SealRows {
                 .update();
     }
 
-    /** Returns the events that the database assigns to this seal. Twice as many as a seal holds are enough to tell. */
+    /**
+     * Returns the events that the database assigns to this seal. Stops at twice a seal's capacity, which is enough to
+     * detect tampering.
+     */
     List<AuditEntry> eventsOf(long seal) {
         String sql =
                 """
@@ -193,7 +196,7 @@ final class SealRows {
                 .list();
     }
 
-    /** @param runs those that have a record */
+    /** @param runs the ids of the runs that have a sealed record */
     record Contents(long lastSeal, List<String> runs) {}
 
     /** One statement, so that each record comes with its seal, also while an engine seals. */

@@ -77,7 +77,7 @@ public final class BugReports {
                 .update());
     }
 
-    /** Neither form holds a known secret. */
+    /** Hides known secrets, even in the unmasked report. */
     private static String storable(String text) {
         return Transcript.storable(SecretMask.KNOWN.hide(text));
     }

@@ -30,7 +30,7 @@ public final class Cautions implements NeededRuns {
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
     }
 
-    /** Replaces what the run has said about this node and topic. */
+    /** Saves a caution, replacing the run's earlier one for the same node and topic. */
     public void keep(String runId, Caution caution) {
         transcript.write(() -> {
             jdbc.sql("delete from caution where root_id = ? and node = ? and topic = ?")
@@ -47,7 +47,7 @@ public final class Cautions implements NeededRuns {
     /**
      * Clears the warnings of all runs about this node and topic.
      *
-     * @param seenAt when the caller began to see on the hosts that they are over; later warnings stay
+     * @param seenAt the start of the probe that showed the problem to be gone; later warnings stay
      */
     public void clear(String cluster, String node, String topic, Instant seenAt) {
         String sql =

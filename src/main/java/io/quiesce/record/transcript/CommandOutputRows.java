@@ -41,7 +41,10 @@ final class CommandOutputRows {
         }
     }
 
-    /** If a read mostly repeats an earlier output, stores only the differences. Never shortens an act this way. */
+    /**
+     * If a read-only command mostly repeats an earlier output, stores only the differences. The output of a change is
+     * never shortened this way.
+     */
     private void keepAnswer(Output out) {
         String text = Transcript.storable(withoutFlood(out));
         if (isRead && !out.truncated()) {
@@ -77,7 +80,7 @@ final class CommandOutputRows {
     }
 
     /**
-     * Returns the text to store. A truncated output is unusable, and the next read may flood us again. Only its
+     * Returns the text to store. A truncated output is unusable, and the next poll may be just as large. So only its
      * beginning is stored, followed by a line that marks the cut.
      */
     private static String withoutFlood(Output output) {

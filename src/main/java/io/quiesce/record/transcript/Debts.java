@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the debts that runs had when they ended. Each change belongs to the caller's transaction. */
+/** Stores what runs left outstanding when they ended, such as unflushed volumes. Uses the caller's transaction. */
 @Component
 public final class Debts {
 
@@ -24,7 +24,7 @@ public final class Debts {
         this.transcript = transcript;
     }
 
-    /** Replaces the run's debt of this kind. An empty collection clears the debt. */
+    /** Replaces the run's outstanding item of this kind. An empty collection removes it. */
     public void keep(String runId, DebtKind kind, Collection<String> things) {
         Debt.of(kind, things).ifPresentOrElse(debt -> keep(runId, debt), () -> clear(runId, kind));
     }
@@ -46,7 +46,7 @@ public final class Debts {
         transcript.write(() -> jdbc.sql(sql).params(runId, kind.name()).update());
     }
 
-    /** Maps each run's id to its debts, ordered by kind. Runs without debts have no entry. */
+    /** Maps each run's id to its outstanding items, ordered by kind. Runs without any have no entry. */
     public Map<String, List<Debt>> of(Collection<String> runIds) {
         Map<String, List<Debt>> debts = new HashMap<>();
         if (!runIds.isEmpty()) {
@@ -64,7 +64,7 @@ public final class Debts {
         return debts;
     }
 
-    /** Returns the objects of the run's debt of this kind; none if it has no such debt. */
+    /** Returns the objects of the run's outstanding item of this kind; none if it has no such item. */
     public List<String> findThings(String runId, DebtKind kind) {
         return of(List.of(runId)).getOrDefault(runId, List.of()).stream()
                 .filter(debt -> debt.kind() == kind)

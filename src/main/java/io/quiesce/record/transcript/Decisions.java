@@ -50,7 +50,7 @@ public final class Decisions {
         record(answer, UnaryOperator.identity());
     }
 
-    /** @param addition adds to the audit event what the answer does not tell */
+    /** @param addition adds details to the audit event that the answer itself lacks */
     public void record(Answer answer, UnaryOperator<AuditEvent> addition) {
         KeyHolder no = new GeneratedKeyHolder();
         AnsweredTask task = answer.task();
@@ -123,8 +123,8 @@ public final class Decisions {
     }
 
     /**
-     * Returns the objects that were shown as unclear when a person chose to retry the step that this piece of work
-     * runs; none unless that is the latest decision about the step.
+     * Returns the objects on which a failed step had an unknown effect, and for which a person still chose to retry.
+     * The step is the one that {@code workId} runs. Empty unless the retry is the latest decision about that step.
      */
     public Set<String> retriedUnclear(String runId, String workId) {
         Set<String> step = jdbc.sql("select bean from work where id = ?")

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Words the audit events of commands that change a host. An event names its command by number and never quotes it,
+ * Builds the audit events of commands that change a host. An event names its command by number and never quotes it,
  * because a line may hold a value from a form or from a host's output.
  */
 final class HostChanges {
@@ -19,7 +19,7 @@ final class HostChanges {
     private HostChanges() {}
 
     /**
-     * Returns empty for a read, and for a line that only collects the result of a change.
+     * Returns empty for a read-only command, and for one that only fetches the result of an earlier change.
      *
      * @param number the command's line in the transcript
      */
@@ -64,7 +64,10 @@ final class HostChanges {
                 .filter(any -> isFirst);
     }
 
-    /** A change is sent again under its id until it has exited. A long one exits with 0 while it is running. */
+    /**
+     * Whether this command only polls a job that is already started. A change is sent again under its id until it has
+     * exited. A long-running change answers each poll with exit code 0 while it runs.
+     */
     private static boolean collects(JdbcClient jdbc, Command command, long number) {
         String sql =
                 """

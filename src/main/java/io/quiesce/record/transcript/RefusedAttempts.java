@@ -55,10 +55,11 @@ public final class RefusedAttempts {
     }
 
     /**
-     * Like {@link #keep(Optional, String, String)}. Beyond a flood of attempts, only the audit log counts them.
+     * Like {@link #keep(Optional, String, String)}. If a person causes a flood of refusals, further ones are only
+     * counted in the audit log.
      *
      * @param cluster empty if it is unknown, or that of the run
-     * @param brief the sentence for the audit log, which quotes no host
+     * @param brief the sentence for the audit log, which must not contain a host's output
      */
     public void keep(Optional<String> runId, String cluster, String person, String why, String brief) {
         audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, person, "Was refused: " + brief)

@@ -28,7 +28,7 @@ public final class RunMemos {
         this.clock = clock;
     }
 
-    /** The text of a run; empty before the first change. */
+    /** Returns the run's memo; empty if none has been written. */
     public Optional<String> of(MemoKind kind, String runId) {
         String sql = "select body from %s where root_id = ?".formatted(kind.table);
         return jdbc.sql(sql).param(runId).query(String.class).optional();
@@ -64,7 +64,7 @@ public final class RunMemos {
         }
     }
 
-    /** Makes the memos of a run newer than those of the runs that have worked while it waited. */
+    /** Dates a run's memos to now. After a delayed start, they must rank above those of runs that ran meanwhile. */
     public void renew(String runId) {
         for (MemoKind kind : MemoKind.values()) {
             jdbc.sql("update %s set made_at = ? where root_id = ?".formatted(kind.table))

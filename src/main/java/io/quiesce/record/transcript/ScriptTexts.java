@@ -19,7 +19,10 @@ final class ScriptTexts {
         this.atOnce = atOnce;
     }
 
-    /** Commits the text unless it is stored, and returns its digest. The time of use keeps it until its command is. */
+    /**
+     * Commits the text unless it is stored, and returns its digest. A recent {@code used_at} protects the text from the
+     * clean-up until the command that refers to it is stored.
+     */
     synchronized String keep(Script script, OffsetDateTime now) {
         String text = script.listing();
         String sha256 = Sha256.of(text);

@@ -55,7 +55,7 @@ public final class SentCommands {
         return commands(runId, step, nodes, LAST_WORK, atMost);
     }
 
-    /** Returns the acts from all executions of a step, the latest first. */
+    /** Returns the changes from all executions of a step, the latest first. */
     public List<Sent> acts(String runId, String step, Collection<String> nodes, int atMost) {
         return commands(runId, step, nodes, "c.kind = 'act'", atMost);
     }

@@ -52,10 +52,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class Transcript {
 
-    /** The last line of a stop's output, if nothing is left. */
+    /** The last line that a stop command prints if no process is left. */
     static final String NOTHING_LEFT = "0";
 
-    /** Matches acts whose end is unknown. An earlier exit of the same id does not count: the act was restarted. */
+    /** Matches changes whose end is unknown. An earlier exit of the same id does not count: the job was restarted. */
     private static final String END_UNKNOWN =
             """
             (c.outcome is null or c.outcome in ('timed out', 'connection lost'))
@@ -63,11 +63,17 @@ public final class Transcript {
                 select 1 from command e
                 where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
 
-    /** Matches acts that are no open change. One that is stays untouched until a probe has seen it end. */
+    /**
+     * Excludes jobs that are tracked as an open change, such as a patch that is still running. They are left alone
+     * until a probe has seen them end.
+     */
     private static final String NOT_LEFT_RUNNING =
             "not exists (select 1 from open_change oc where oc.name = c.command_id and oc.closed_at is null)";
 
-    /** Matches acts that no later try needs: none waits for them now, and none may still come to collect them. */
+    /**
+     * Excludes jobs whose result a retry of the step still needs: either a retry is polling the job now, or the job is
+     * held for one and the run still has its cluster lock.
+     */
     private static final String NOT_HELD =
             """
             %s and not exists (
@@ -145,7 +151,7 @@ public final class Transcript {
      * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
      * no longer send. The caller must not send the command then, nor if this method throws.
      *
-     * @param stopPrefix the start of the ids of the acts to stop; null unless the command is a stop
+     * @param stopPrefix the common prefix of the ids of the jobs to stop; null unless the command is a stop
      */
     OptionalLong recordSending(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
@@ -192,7 +198,7 @@ public final class Transcript {
     /** A command line that a step has sent, and the id of its task. */
     public record ActLine(String task, String line) {}
 
-    /** Returns the distinct command lines of a run's acts that may have reached a node. */
+    /** Returns the distinct command lines of a run's changes that may have reached a node. */
     public Set<ActLine> actLines(String runId) {
         String sql =
                 """
@@ -201,10 +207,10 @@ public final class Transcript {
         return jdbc.sql(sql).param(runId).query(ActLine.class).set();
     }
 
-    /** An act whose files a node may still keep. */
+    /** A job whose directory may still exist on a node. */
     public record ActOnNode(Target target, String id) {}
 
-    /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
+    /** Returns the distinct jobs, from all rounds of a piece of work, that may have reached their nodes. */
     List<ActOnNode> acts(String runId, String workId) {
         String sql =
                 """
@@ -216,8 +222,8 @@ public final class Transcript {
     }
 
     /**
-     * Returns the acts whose files the nodes may remove, because their step had ended by {@code over}. For a cancelled
-     * step, only acts that exited are included. The run's clean-up handles the others.
+     * Returns the jobs whose directories can be removed, because their step had ended by {@code over}. For a cancelled
+     * step, only jobs that exited are included. The run's clean-up handles the others.
      */
     public List<ActOnNode> forgettableActs(Instant over) {
         return forgettableActs("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
@@ -240,7 +246,7 @@ public final class Transcript {
         return jdbc.sql(sql).param(value).query(Transcript::act).list();
     }
 
-    /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
+    /** Returns the jobs of a run's cancelled steps whose end is unknown. They may still be running. */
     List<ActOnNode> overtakenActs(String runId) {
         String sql =
                 """
@@ -251,7 +257,7 @@ public final class Transcript {
         return jdbc.sql(sql).param(runId).query(Transcript::act).list();
     }
 
-    /** Records that the nodes no longer keep files of these acts. */
+    /** Records that the directories of these jobs have been removed from their nodes. */
     public void markRemoved(Collection<String> ids) {
         if (!ids.isEmpty()) {
             String sql = "update command set kept = false where kept = true and command_id in (:ids)";
@@ -260,7 +266,7 @@ public final class Transcript {
         }
     }
 
-    /** Records that a node no longer keeps files of any act of this run. */
+    /** Records that all job directories of this run have been removed from a node. */
     void markRemoved(String runId, Target target) {
         String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
         atOnce.executeWithoutResult(status -> update(sql, runId, target.cluster(), target.node()));
@@ -391,7 +397,7 @@ public final class Transcript {
         write(() -> update("delete from point_of_no_return where root_id = ?", runId));
     }
 
-    /** Empty as long as there is a way back. */
+    /** Returns empty if the run has sent no irreversible request. */
     public Optional<PointOfNoReturn> pointOfNoReturn(String runId) {
         String sql = "select node, since from point_of_no_return where root_id = ?";
         return jdbc.sql(sql).param(runId).query(PointOfNoReturn.class).optional();
@@ -441,9 +447,9 @@ public final class Transcript {
     }
 
     /**
-     * Returns when a step sent its latest act. A repeated act counts from the first time it was sent.
+     * Returns when a step sent its latest change. A repeated change counts from the first time it was sent.
      *
-     * @param since acts sent before this time are ignored
+     * @param since changes sent before this time are ignored
      */
     public Optional<Instant> lastRequest(String runId, String step, Instant since) {
         String sql =
@@ -465,7 +471,7 @@ public final class Transcript {
     }
 
     /**
-     * Returns the nodes where an act of this run may still be running. The act's end is unknown, and no later stop
+     * Returns the nodes where a job of this run may still be running. The job's end is unknown, and no later stop
      * reported zero processes.
      */
     public Set<Target> nodesWithOpenActs(String runId) {

@@ -17,7 +17,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The holds in force, at most one for each cluster. The caller checks the person's right. Thread-safe. */
+/**
+ * Stores the holds that people have placed on maintenance, at most one for each cluster. The caller checks the person's
+ * permission. Thread-safe.
+ */
 @Component
 public final class Holds {
 

@@ -30,8 +30,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * The list of open changes of each cluster. A step opens an entry before it sends the change. Any run closes it once
- * its probe has seen the change undone, whoever undid it. Thread-safe; a step writes on its own thread.
+ * Stores the open changes of each cluster: what Quiesce has changed and not yet put back, such as a stopped
+ * application. A step opens an entry before it sends the change. Any run closes it once its probe has seen the change
+ * undone, whoever undid it. Thread-safe; a step writes on its own thread.
  */
 @Component
 public final class OpenChanges implements NeededRuns {
@@ -98,7 +99,10 @@ public final class OpenChanges implements NeededRuns {
         transcript.write(() -> closeRows(context, node, kind, name));
     }
 
-    /** Closes the entry like {@link #close}. Only if that succeeds, what it has left is opened, with its run and its time. */
+    /**
+     * Closes the entry like {@link #close}. If that succeeds, opens {@code left} in its place, with the run and time of
+     * the old entry.
+     */
     public void replace(StepContext context, String kind, String name, OpenChange left) {
         String cluster = context.lease().cluster();
         last(cluster, left.node(), kind, name)

@@ -99,7 +99,7 @@ public final class HeldActs {
                 .isPresent();
     }
 
-    /** A change whose end nobody has seen. */
+    /** A change that was sent, and is not known to have ended. */
     public record Unended(String node, String id, String line, OffsetDateTime sentAt) {}
 
     /** Returns the changes of a run that may still run, because they were neither collected nor stopped. */

@@ -69,7 +69,7 @@ final class WorkPoll {
         if (pending.jobs()) {
             wakeJobs.run();
         }
-        // a flight must be cancelled even if the engine that took its row has finished it already
+        // a step that still runs here must be cancelled, even if another engine took it over and has finished it
         if (pending.work() || hasFlights.getAsBoolean()) {
             pollWork.run();
         }

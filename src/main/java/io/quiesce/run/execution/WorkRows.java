@@ -19,7 +19,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** The table of steps in flight. Every change is one statement that says which state it expects. */
+/**
+ * The work queue, with one row for each execution of a step. Each update is one statement that checks the expected
+ * state.
+ */
 @Component
 final class WorkRows {
 
@@ -134,7 +137,7 @@ final class WorkRows {
         return ids("select id from work where root_id = ? and state = 'STUCK' order by created_at", runId);
     }
 
-    /** Returns whether any row was cancelled. */
+    /** Cancels the run's stuck work outside its diagram, such as a clean-up. Returns whether there was any. */
     boolean cancelStuckBeside(String runId) {
         String sql =
                 """

@@ -68,7 +68,7 @@ public final class PlanCheck implements ApprovedPlans {
         this.jdbc = jdbc;
     }
 
-    /** Checks the single commands of a step that the plan has. */
+    /** Checks each command of one step against the plan. */
     @FunctionalInterface
     interface Pass {
 
@@ -95,7 +95,7 @@ public final class PlanCheck implements ApprovedPlans {
     }
 
     /**
-     * Lets a drawn step learn of a refusal before it writes to the run's records. The gate asks again.
+     * Lets a drawn step fail early, before it writes to the run's records. The gate still checks each command.
      *
      * @throws StepRefused if the plan is not approved, or does not have the step with its present inputs
      */
@@ -147,7 +147,7 @@ public final class PlanCheck implements ApprovedPlans {
         };
     }
 
-    /** A runbook may make a plan without having it approved. Its steps in Java then ask for what they need themselves. */
+    /** A runbook may make a plan without having it approved. Its Java steps then do their own permission checks. */
     private Pass passOfJavaStep(StoredPlan plan, StepContext context, String bean) {
         if (plan.approvedBy() == null || plan.document().format() != Format.PERMITS) {
             return Pass.ANYTHING;
@@ -200,7 +200,7 @@ public final class PlanCheck implements ApprovedPlans {
         }
     }
 
-    /** If a phase holds the survey and the approval, only that phase has the variable. */
+    /** Searches called phases too: if one contains the pre-flight checks and the approval, only it has the variable. */
     private Optional<Object> fingerprintShownIn(String instanceId) {
         return Optional.ofNullable(runtime.getObject().getVariable(instanceId, "planHash"))
                 .or(() -> jdbc

@@ -21,7 +21,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ChildRuns {
 
-    /** A lock in the state {@code unknown} waits for an administrator: the clean-up is over. */
+    /**
+     * A child counts as ended only once its cluster lock is released. A lock in the state {@code unknown} is the
+     * exception: its clean-up is over, and it only waits for an administrator.
+     */
     private static final String SELECT =
             """
             select c.*, case when l.state <> 'unknown' then null else coalesce(c.ended_at, r.ended_at) end as over_at
@@ -79,7 +82,7 @@ public final class ChildRuns {
         return select("c.parent_id = ? and c.turn = ?", parentId, turn).optional();
     }
 
-    /** Returns the ids of the children that work for real, and have not reached their end. */
+    /** Returns the ids of the children that are not plan-only and have not ended. */
     public List<String> activeIds(String parentId) {
         return select("c.parent_id = ? and c.planned_id is not null and c.ended_at is null", parentId).list().stream()
                 .map(ChildRun::id)

@@ -10,8 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Stores the evidence of which node a management controller belongs to. The evidence is needed when the node does not
- * answer. Thread-safe; works in the caller's transaction.
+ * Stores the evidence of which node a BMC belongs to. The evidence is needed when the node does not answer.
+ * Thread-safe; works in the caller's transaction.
  */
 @Component
 public final class Controllers {
@@ -58,7 +58,7 @@ public final class Controllers {
     }
 
     /**
-     * Records which machine answered as a node. A different machine id discards the proof of the controller.
+     * Records which machine answered as a node. A different machine id discards the proof of the BMC.
      *
      * @param address where the node was reached
      * @param systemUuid empty if the node reported none; an earlier UUID of the same machine is then kept
@@ -75,7 +75,10 @@ public final class Controllers {
         }
     }
 
-    /** Records that a controller's power changed with a node. {@link ProvedController#NONE} revokes that proof. */
+    /**
+     * Records that a BMC's power state changed together with the node's, which proves that it controls this node.
+     * {@link ProvedController#NONE} revokes that proof.
+     */
     public void changed(String cluster, String node, ProvedController changed) {
         of(cluster, node)
                 .map(known -> new StoredNodeIdentity(

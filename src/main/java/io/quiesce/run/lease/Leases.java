@@ -25,7 +25,10 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Gives clusters to runs, one at a time; a series lends its lock to one child at a time. Thread-safe; works in the caller's transaction. */
+/**
+ * Stores the cluster locks, in the table {@code lease}. One run at a time holds a cluster, and a series lends its lock
+ * to one child at a time. Thread-safe; works in the caller's transaction.
+ */
 @Component
 public final class Leases {
 
@@ -40,9 +43,9 @@ public final class Leases {
     }
 
     /**
-     * Takes a cluster for a run.
+     * Locks a cluster for a run. A lock whose run no longer exists is taken over, with a note.
      *
-     * @throws LeaseHeld if another run holds it; a lease whose run no longer exists is taken over, with a note
+     * @throws LeaseHeld if another run holds the cluster
      */
     public void take(Lease lease) {
         clear(lease.cluster(), lease.runId());
@@ -106,7 +109,7 @@ public final class Leases {
                 .update());
     }
 
-    /** No name of a cluster has a space. */
+    /** Returns the key of a borrowed lock. It cannot clash with a cluster's name, which never has a space. */
     private static String loanKey(String cluster) {
         return cluster + " lent";
     }
@@ -133,7 +136,7 @@ public final class Leases {
         return select("select * from lease where lock_key = ?", key).optional();
     }
 
-    /** Returns why a lease keeps other runs out; empty if its run is gone and has left nothing behind. */
+    /** Returns why a lock keeps other runs out; empty if its run is gone and has left nothing behind. */
     Optional<LeaseHeld> refusalBy(Lease held) {
         if (isEffectUnknown(held.runId())) {
             return Optional.of(LeaseHeld.effectUnknown(held, runbookName(held.runbook())));
@@ -160,12 +163,12 @@ public final class Leases {
         }
     }
 
-    /** Returns who holds the cluster: of a series the parent, or a child whose lock has outlived the parent. */
+    /** Returns the cluster's lock. In a series that is the parent's, unless a child's lock has outlived it. */
     public Optional<Lease> of(String cluster) {
         return row(cluster).or(() -> row(loanKey(cluster)));
     }
 
-    /** Returns the own lock of each run that keeps others out of one of these clusters or sites. */
+    /** Returns one lock for each run that blocks any of these clusters or sites. For a site's run, it is the site's. */
     public List<Lease> holdersOf(Collection<String> names) {
         return names.stream()
                 .filter(name -> !isFree(name))
@@ -226,7 +229,7 @@ public final class Leases {
                 jdbc.sql("delete from lease where root_id = ?").param(runId).update());
     }
 
-    /** Keeps the lease of a deleted run during its clean-up. */
+    /** Keeps the lock of a deleted run during its clean-up. */
     public void keepForCleaning(String runId) {
         jdbc.sql("update lease set state = 'cleaning' where root_id = ?")
                 .param(runId)
@@ -234,7 +237,7 @@ public final class Leases {
     }
 
     /**
-     * Keeps the lease after the run has ended, because its last commands may still take effect. Only an administrator
+     * Keeps the lock after the run has ended, because its last commands may still take effect. Only an administrator
      * can release it, through {@link #free}.
      */
     public void keepAsEffectUnknown(String runId) {
@@ -243,7 +246,7 @@ public final class Leases {
                 .update());
     }
 
-    /** Whether the run's lease is kept because its commands may still take effect. */
+    /** Whether the run's lock is kept because its commands may still take effect. */
     public boolean isEffectUnknown(String runId) {
         return isIn(runId, "unknown");
     }
@@ -256,11 +259,11 @@ public final class Leases {
     }
 
     /**
-     * Gives a cluster back that was kept because an effect was not known.
+     * Releases a lock that was kept because the effect of a command was unknown.
      *
-     * @param person who looked at the cluster
+     * @param person who checked the cluster
      * @param reason what was seen there
-     * @return whether there was such a lease
+     * @return whether there was such a lock
      */
     public boolean free(String runId, String person, String reason) {
         if (!isEffectUnknown(runId)) {
@@ -276,7 +279,7 @@ public final class Leases {
         return jdbc.sql(sql).params(runId, state).query(Long.class).single() > 0;
     }
 
-    /** Whether the engine still has the run. A lease can outlive its run. */
+    /** Whether the engine still has the run. A lock can outlive its run. */
     public boolean runExists(String runId) {
         String sql = "select count(*) from %s r where run = ?".formatted(EngineViews.ACTIVE_RUNS);
         return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;

@@ -16,9 +16,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Extends a cluster lock to the machines behind the cluster's addresses, so that no other run reaches them under
- * another name. The primary key decides a race between engines, and the rows go with the lease. Thread-safe; call it
- * outside a transaction.
+ * Extends a cluster lock to the machine identities behind the cluster's addresses, so that no other run reaches the
+ * same host under another name. The primary key decides a race between engines, and the rows are deleted with the
+ * cluster lock. Thread-safe; call it outside a transaction.
  */
 @Component
 public final class MachineLocks {

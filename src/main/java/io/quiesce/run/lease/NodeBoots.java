@@ -8,8 +8,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Stores the boot of each node that a run relies on. The rows go with the lease. Thread-safe; call it outside a
- * transaction.
+ * Stores the boot id of each node of a run, to detect unexpected reboots. The rows are deleted with the cluster lock.
+ * Thread-safe; call it outside a transaction.
  */
 @Component
 public final class NodeBoots {
@@ -32,7 +32,11 @@ public final class NodeBoots {
                 .optional();
     }
 
-    /** Returns the nodes with a known boot, if need be without those that the run has told to go down. */
+    /**
+     * Returns the nodes with a known boot id.
+     *
+     * @param withRequested whether to include those that the run has told to reboot or shut down
+     */
     public List<String> nodes(String runId, boolean withRequested) {
         return jdbc.sql("select node from node_boot where root_id = ? and reboot_requested in (false, ?) order by node")
                 .params(runId, withRequested)
@@ -57,7 +61,7 @@ public final class NodeBoots {
         }
     }
 
-    /** Makes this boot the known one, which uses up a request to reboot. */
+    /** Stores a new boot id. This clears the request to reboot, so a further reboot counts as unexpected. */
     public void replace(String runId, SeenMachine seen) {
         String sql =
                 """

@@ -37,7 +37,10 @@ public final class NodeReboots {
                 jdbc.sql(sql).params(String.join("\n", lines), runId, node).update());
     }
 
-    /** Gives a run the baselines of the run whose work it continues, so that a retry accepts no difference in silence. */
+    /**
+     * Copies the baselines of the run that this one continues. Otherwise a retry would take the damage of the first
+     * attempt, such as a failed unit, for the normal state.
+     */
     public void copyBaselines(String fromRunId, String runId, String node) {
         for (Baseline kind : Baseline.values()) {
             String sql = "update node_reboot set %s = ? where root_id = ? and node = ?".formatted(kind);
@@ -80,7 +83,10 @@ public final class NodeReboots {
                 .toList();
     }
 
-    /** Returns the reboot that a piece of work continues, which is a new one if other work has closed the last. */
+    /**
+     * Returns the node's reboot in progress. Returns a newly planned one if there is none, or if another piece of work
+     * has closed the last.
+     */
     public NodeReboot current(String runId, String node, String workId) {
         Optional<NodeReboot> last = jdbc.sql("select * from node_reboot where root_id = ? and node = ?")
                 .params(runId, node)

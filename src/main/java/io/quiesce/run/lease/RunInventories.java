@@ -20,8 +20,8 @@ public final class RunInventories {
     }
 
     /**
-     * @param version the id of the text's reading
-     * @param logins where that reading has found the nodes, as JSON
+     * @param version identifies one load of the inventory file
+     * @param logins the nodes' connection details as resolved at that load, as JSON
      */
     public record InventoryCopy(String version, String text, String logins) {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores the runs that wait for their time. Thread-safe; works in the caller's transaction. */
+/** Stores the runs that are scheduled to begin later. Thread-safe; works in the caller's transaction. */
 @Component
 public final class WaitingRuns {
 

@@ -36,7 +36,7 @@ public record RunRow(
     /** The outcome of a run that was to start later, and could not begin in time. */
     public static final String MISSED = "Missed";
 
-    /** The schedule ends a run only if that has missed its time. */
+    /** An abort by the scheduler means that the run has missed its start time. */
     public static String outcomeOfAbortBy(String person) {
         return person.equals(Starter.SCHEDULE) ? MISSED : ABORTED;
     }

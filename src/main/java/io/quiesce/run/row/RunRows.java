@@ -157,7 +157,10 @@ public final class RunRows {
                 .update();
     }
 
-    /** A newer run can only push candidates out, so the others need not be read. */
+    /**
+     * Adds an ended run to those that can determine its cluster's state. A newer run can only displace candidates, so
+     * runs that are no longer candidates need not be read.
+     */
     private void admit(Map<String, @Nullable Object> run) {
         String sql = "update run set may_decide = true where id = ? and kind = 'MAINTENANCE' and not is_turn";
         if (run.get("ended_at") != null && jdbc.sql(sql).param(run.get("id")).update() > 0) {

@@ -83,7 +83,9 @@ public final class SeriesStore implements NeededRuns {
                 .flatMap(this::of);
     }
 
-    /** A later series may take the nodes that the latest one left. */
+    /**
+     * Keeps the latest series of each cluster and runbook, because a later one may continue with its remaining nodes.
+     */
     @Override
     public Set<String> now() {
         String sql =

@@ -94,7 +94,10 @@ public final class VersionHistory {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first));
     }
 
-    /** For a file that is not in the jar. If it equals its original, the site has edited that beside the application. */
+    /**
+     * Classifies a file that is not in the jar. If it still equals its original, that original is an edited copy in the
+     * folder beside the application.
+     */
     private Status compare(RunbookFile file, FileSet originals) {
         Optional<RunbookFile> original = originals.find(file.kind(), file.id());
         if (original.filter(found -> RunbookContent.hasText(file, found.text())).isEmpty() && wasShipped(file)) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Stores releases by the digest of the content. Works in the caller's transaction. */
+/** Stores who has signed off an edited runbook, by the digest of its content. Works in the caller's transaction. */
 @Component
 final class ReleaseRows {
 

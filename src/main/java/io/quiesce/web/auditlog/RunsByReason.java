@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 record RunsByReason(Map<String, List<String>> byWord) {
 
-    /** A word that more reasons have matches only the events of the newest runs. */
+    /** If a word occurs in the reasons of more runs than this, only the newest of them are matched. */
     private static final int MAX_RUNS = 2_000;
 
     /** The events of this many runs are read whole, however old they are. A large series has a run for each node. */

@@ -63,7 +63,7 @@ final class BundleRows {
         return texts("select distinct node from command where root_id in (:ids) order by 1", runs);
     }
 
-    /** Also those whose accounts have been deleted. */
+    /** Returns the logins involved in these runs, including those of deleted accounts. */
     List<String> people(List<String> runs) {
         return texts(
                 "select person from work where root_id in (:ids) union select person from decision where root_id in (:ids)",

@@ -97,7 +97,7 @@ final class OldRuns {
                 where later.cluster = machine.cluster and later.node = machine.node
                   and later.approved_at > machine.approved_at))""";
 
-    /** A text is stored before its command, so one that was used lately stays. */
+    /** A script is stored just before the command that refers to it, so a recently used one is spared. */
     private static final String UNUSED_SCRIPTS =
             "used_at < ? and not exists (select 1 from command c where c.script_sha256 = script_text.sha256)";
 
@@ -242,7 +242,7 @@ final class OldRuns {
         return candidates;
     }
 
-    /** Removes a run completely. Returns false if the run still has a lease, an execution or unfinished work. */
+    /** Removes a run completely. Returns false if it still has a cluster lock, an execution or unfinished work. */
     private boolean remove(String run) {
         // waits for another engine that is removing the same run
         jdbc.sql("select id from run where id = ? for update")

@@ -39,7 +39,7 @@ public final class Evidence {
     /** How much of an output is returned with its command. {@link #output} returns the whole stored text. */
     static final int FIRST_CHARACTERS = 4096;
 
-    /** Matches commands that may have changed something. A query to a power control counts as a read. */
+    /** Matches commands that may have changed something. A query to a BMC counts as read-only. */
     public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
     /** Order these by {@code root_id} first, as the index does. Otherwise H2 reads the whole run for each portion. */

@@ -269,7 +269,7 @@ public final class ActivityQueries {
                 row.getLong(9) == times);
     }
 
-    /** Returns when the wait that an active run is in has a person asked; empty if it is in none with a drawn timeout. */
+    /** Returns when the run's current wait times out and asks a person; empty if no such timer is running. */
     public Optional<Instant> timeoutOfWait(String runId) {
         String sql =
                 """

@@ -181,7 +181,7 @@ public final class RunList {
         return find(root.getId()).orElseThrow(() -> unknown(root.getId()));
     }
 
-    /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
+    /** Appends the outstanding items. The end's name alone could say "off" and hide that volumes were not flushed. */
     private static RunFacts facts(RunRow run, @Nullable Definition deployed, List<Debt> owed) {
         return new RunFacts(
                 run.id(),

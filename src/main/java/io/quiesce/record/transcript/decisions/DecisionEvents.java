@@ -19,13 +19,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Words the stored decisions of one run as audit events, whichever release stored them. */
+/** Turns the stored decisions of one run into audit events, whichever release stored them. */
 public final class DecisionEvents {
 
     /** The choices that go on past a failure or an unfinished wait. */
     static final Set<String> OVERRIDING = Set.of(Decision.SKIP, Decision.PROCEED, "accept");
 
-    /** A check that names no object stands for its sentence, as in "Disks on db-2: 1 has failed". A host wrote that. */
+    /**
+     * Matches a host's output in the name of an object, to keep it out of the audit log. A check without named objects
+     * uses its whole message as the name, as in "Disks on db-2: 1 has failed".
+     */
     private static final Pattern QUOTE = Pattern.compile("(?s): \\S*\\s.*");
 
     private static final int NAMED = 5;
@@ -102,7 +105,7 @@ public final class DecisionEvents {
         this.decisions = decisions;
     }
 
-    /** Also words warnings and forced objects as the plan and the question did. */
+    /** Returns a copy that also quotes warnings and forced objects as the plan and the question showed them. */
     public DecisionEvents quotingWhatWasShown() {
         return new DecisionEvents(jdbc, runId, decisions, true);
     }
@@ -226,7 +229,7 @@ public final class DecisionEvents {
                 + circumstances(row);
     }
 
-    /** A thing that has a name needs no UUID behind it. The event's details have that. */
+    /** Removes the UUID that follows an object's name. The event's details still have it. */
     private static String withoutId(String thing) {
         return thing.replaceFirst(", \\S*\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "");
     }
