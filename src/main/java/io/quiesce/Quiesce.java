@@ -5,8 +5,9 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.jackson.JacksonEn
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 
-/** Starts Quiesce; with the argument {@code lab}, the lab alone. */
-// Flyway brings Jackson 3, whose JSON differs from the released one. CamundaRest replaces the third.
+/** Starts the server, or runs a command of the command line. */
+// Flyway brings in Jackson 3, which would change the released JSON formats, so its auto-configuration is excluded.
+// CamundaRest replaces Camunda's REST auto-configuration.
 @SpringBootApplication(
         exclude = {JacksonAutoConfiguration.class, JacksonEndpointAutoConfiguration.class},
         excludeName = "org.camunda.bpm.spring.boot.starter.rest.CamundaBpmRestJerseyAutoConfiguration")

@@ -1,8 +1,8 @@
 package io.quiesce.lab;
 
-/** Whether the kernel keeps a command from the programs and files of this machine. */
+/** Whether a command runs in a kernel sandbox, which denies it the programs and files of the real host. */
 enum Confinement {
-    /** A plain command line. Confined, it could not be found by {@code ps} after a restart of the lab. */
+    /** A plain command line. In the sandbox, {@code ps} could not find it after a restart of the lab. */
     NONE,
     /** A Python script. The nodes' Python has guards of its own. */
     IF_POSSIBLE,

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTPS server of one management controller. It keeps answering while the machine is off. */
+/** The HTTPS server of one BMC. It keeps answering while the host is off. */
 final class ControllerServer {
 
     private static final Logger log = LoggerFactory.getLogger(ControllerServer.class);
 
-    /** Most controllers end an idle session after half an hour. Redfish (DSP0268) allows from 30 s to a day. */
+    /** Most BMCs end an idle session after half an hour. Redfish (DSP0268) allows from 30 s to a day. */
     private static final long SESSION_IDLE_MILLIS = 1_800_000;
 
     private static final int MAX_BODY_BYTES = 64 * 1024;
@@ -98,7 +98,7 @@ final class ControllerServer {
             Instant arrived) {
         try (exchange) {
             if (server != https) {
-                // the controller died, or the cluster was reset, while the request was waiting
+                // the BMC died, or the cluster was reset, while the request was waiting
                 return;
             }
             ControllerAnswer answer = answer(controller, request);

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Protects the machine that runs the lab. Refuses a command line with the absolute path of a program that stops or
- * changes a machine. Also refuses a command line that signals every process.
+ * Protects the host that runs the lab. Refuses a command line with the absolute path of a program that stops or changes
+ * a host. Also refuses a command line that signals every process.
  *
  * <p>Programs called by name are safe, because a node's {@code PATH} has only its own directory. Quotes are ignored, so
  * that a path inside a nested {@code sh -c '…'} counts too.

@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pretended storage clusters. Each node has a real SSH server on loopback, a real shell and a management controller.
+ * Simulated storage clusters. Each node has a real SSH server on loopback, a real shell and a BMC.
  *
- * <p>All state is in one directory and survives a restart. An engine reaches the nodes with the files {@code
- * inventory.yml}, {@code known_hosts} and {@code identity}. It reaches the controllers with {@code controllers.pem} and
+ * <p>All state is in one directory and survives a restart. An engine reaches the nodes with the files
+ * {@code inventory.yml}, {@code known_hosts} and {@code identity}. It reaches the BMCs with {@code controllers.pem} and
  * {@code controllers.password}. One lab at a time may use a directory. Thread-safe.
  */
 public final class Lab implements AutoCloseable {
@@ -31,10 +31,10 @@ public final class Lab implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Lab.class);
     private static final long LOOK_EVERY_MILLIS = 25;
 
-    /** For files that somebody edits by hand. */
+    /** Polling goes on while the lab is idle, to pick up state files that are edited by hand. */
     private static final long LOOK_WHEN_IDLE_MILLIS = 500;
 
-    /** A command may leave a process behind that changes the node a little later. */
+    /** How long polling stays fast after activity. A command may leave a process behind that changes the node later. */
     private static final Duration BUSY_FOR = Duration.ofSeconds(10);
 
     private final DirectoryLock lock;
@@ -104,7 +104,7 @@ public final class Lab implements AutoCloseable {
         scheduler.repeat(this::look, this::millisUntilNextLook);
     }
 
-    /** A node has got a command, is going down or is booting. */
+    /** Switches to fast polling, because a node has received a command, is going down or is booting. */
     void noteActivity() {
         lastActivityNanos = System.nanoTime();
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A pretended cluster: its nodes, in the order of its definition, and the directory with its state. */
+/** A simulated cluster: its nodes, in the order of its definition, and the directory with its state. */
 public final class LabCluster {
 
     private final Lab lab;

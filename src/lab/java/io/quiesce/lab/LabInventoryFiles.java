@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the files for an engine: the inventory of nodes and management controllers, and the trusted host keys. */
+/** Writes the files for an engine: the inventory of nodes and BMCs, and the trusted host keys. */
 final class LabInventoryFiles {
 
     private static final List<List<String>> SITE_TIERS =
@@ -62,7 +62,7 @@ final class LabInventoryFiles {
         return yaml.toString();
     }
 
-    /** Its readiness waits for the full hour, since the clusters' own checks keep a fresh lab busy. */
+    /** The site's readiness check runs only on the hour, since the clusters' own checks keep a fresh lab busy. */
     private static void appendSite(StringBuilder yaml, List<LabCluster> clusters) {
         List<String> names = clusters.stream().map(LabCluster::name).toList();
         if (SITE_TIERS.stream().allMatch(names::containsAll)) {

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pretended node: its ports, its power, its faults and the commands that it received.
+ * One simulated node: its ports, its power, its faults and the commands that it received.
  *
  * <p>The state is stored in the node's directory. The lab calls {@link #look} often to apply changes that depend on
  * time. Thread-safe.

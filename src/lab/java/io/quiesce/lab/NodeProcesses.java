@@ -67,7 +67,7 @@ final class NodeProcesses {
         }
     }
 
-    /** Applies {@code act} to each process of the node, and counts the processes for which it returns true. */
+    /** Applies {@code action} to each process of the node, and counts the processes for which it returns true. */
     private static long applyToProcesses(Path nodeDirectory, Predicate<ProcessHandle> act) {
         String mark = "LAB_NODE_DIR=" + nodeDirectory;
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {

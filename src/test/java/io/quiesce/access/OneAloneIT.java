@@ -153,7 +153,7 @@ class OneAloneIT {
         leases.release(run);
     }
 
-    /** Returns a diagram in which the confirmation leads to a real act. */
+    /** Returns a diagram in which the confirmation leads to a real change. */
     private static BpmnModelInstance diagram() {
         String acts =
                 """

@@ -84,7 +84,7 @@ class PartsTest {
                 .containsOnly(OneShutdownIT.class);
     }
 
-    /** The one exception skips its look at the notices if Maven is offline, and cannot make them. */
+    /** The one exception skips its check of the third-party notices if Maven is offline, and cannot make them. */
     @Test
     void verifyNeedsNoOtherProgramAndSkipsNothing() {
         assertThat(whollyInVerify())

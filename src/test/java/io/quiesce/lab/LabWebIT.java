@@ -193,7 +193,7 @@ class LabWebIT {
         assertThat(ask("GET", NODE + "/journal", "").text()).isEqualTo("[ ]");
     }
 
-    /** Returns the controller of ovs-e1 as the lab's API shows it. */
+    /** Returns the BMC of ovs-e1 as the lab's API shows it. */
     private static JsonNode shownController() throws Exception {
         for (JsonNode node : ask("GET", "/lab/clusters/ovs-lab", "").json().path("nodes")) {
             if (node.path("name").asText().equals("ovs-e1")) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Puts each node of the lab's first cluster behind a {@link Wire}. The inventory written here reaches the nodes through
- * the wires, with their own host keys. The management controllers are still reached directly.
+ * the wires, with their own host keys. The BMCs are still reached directly.
  */
 public final class FarNodes implements AutoCloseable {
 

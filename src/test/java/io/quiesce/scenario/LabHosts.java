@@ -97,7 +97,7 @@ public final class LabHosts {
         return lines;
     }
 
-    /** The nodes whose controllers were told to cut the power. */
+    /** The nodes whose BMCs were told to cut the power. */
     public List<String> cutOff() {
         return nodes().stream()
                 .filter(node -> requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))

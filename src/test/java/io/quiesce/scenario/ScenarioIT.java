@@ -25,7 +25,8 @@ public abstract class ScenarioIT {
             Map.of("cluster", LabHosts.CLUSTER, "reason", "power work in the server room");
 
     static {
-        // when a node goes off during a read, its SSH server throws on a thread of the JDK, which would fail any await
+        // when a node goes off during a read-only command, its SSH server throws on a thread of the JDK, which would
+        // fail any await
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
     }
 
@@ -59,7 +60,7 @@ public abstract class ScenarioIT {
             admin.delete("/engine-rest/process-instance/" + instance.path("id").asText() + "?skipCustomListeners=true");
         }
         await().atMost(Duration.ofSeconds(40)).until(() -> {
-            // removes leases that runs of earlier tests kept for an administrator
+            // removes cluster locks that runs of earlier tests kept for an administrator
             jdbc.sql("delete from lease where state = 'unknown'").update();
             return leases() == 0;
         });

@@ -13,8 +13,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /**
- * A pretended cluster of Open vStorage of any size: three masters, two backend nodes and the rest extras. Each fourth volume has
- * something left to flush.
+ * A simulated cluster of Open vStorage of any size: three masters, two backend nodes and the rest extras. Each fourth
+ * volume has something left to flush.
  */
 public record SizedCluster(String name, int nodes, int machines, int volumes) {
 
@@ -23,7 +23,7 @@ public record SizedCluster(String name, int nodes, int machines, int volumes) {
     private static final int MASTERS = 3;
     private static final int BACKENDS = 2;
 
-    /** A jar that lets a lab pretend these clusters too, when it lies on the class path. */
+    /** A jar that lets a lab simulate these clusters too, when it lies on the class path. */
     public static Path jar(Path directory, List<SizedCluster> clusters) throws IOException {
         Path jar = directory.resolve("clusters.jar");
         try (OutputStream file = Files.newOutputStream(jar);

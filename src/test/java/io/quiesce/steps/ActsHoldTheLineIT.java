@@ -148,7 +148,7 @@ class ActsHoldTheLineIT {
         return new StepContext(run, "work", bean, "olga", inputs, 0, Instant.now(), new Host(), services);
     }
 
-    /** Lets every command succeed, and records the acts. */
+    /** Lets every command succeed, and records the changes. */
     private final class Host implements CommandRunner {
 
         @Override

@@ -3,7 +3,7 @@ package io.quiesce.lab.bmc;
 import io.quiesce.lab.state.Faults;
 import io.quiesce.lab.state.LabPowerState;
 
-/** A machine as its management controller sees it: the power and the power button. Thread-safe. */
+/** A host as its BMC sees it: the power and the power button. Thread-safe. */
 public interface ControlledMachine {
 
     String name();
@@ -12,7 +12,7 @@ public interface ControlledMachine {
 
     Faults faults();
 
-    /** Switches the power on, so that the machine boots. Does nothing if the power is on. */
+    /** Switches the power on, so that the host boots. Does nothing if the power is on. */
     void powerOn();
 
     /** Cuts the power at once, without a shutdown. Does nothing if the power is off. */

@@ -14,12 +14,11 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * The Redfish service of one machine's management controller, which reports and switches the power. Follows DMTF
- * DSP0266 for the protocol and DSP0268 for the resources. Thread-safe.
+ * The Redfish service of one host's BMC, which reports and switches the power. Follows DMTF DSP0266 for the protocol
+ * and DSP0268 for the resources. Thread-safe.
  *
  * <p>The system resource is modelled on {@code redfish-sushy-system-off.txt}. The recorded emulator accepts an unknown
- * reset type ({@code redfish-sushy-reset-bad.txt}). This class refuses it, as DSP0266 demands and as hardware
- * controllers do.
+ * reset type ({@code redfish-sushy-reset-bad.txt}). This class refuses it, as DSP0266 demands and as hardware BMCs do.
  */
 public final class Controller {
 
@@ -201,7 +200,7 @@ public final class Controller {
         return system;
     }
 
-    /** Returns the machine's {@code product_uuid}, unless the fault {@code bmc-uuid} is on. */
+    /** Returns the host's {@code product_uuid}, unless the fault {@code bmc-uuid} is on. */
     private String systemUuid() {
         return machine.faults()
                 .parameters("bmc-uuid")

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * The certificate and the login that all management controllers of a lab share. Both are created at the first start and
- * reused later. Immutable.
+ * The certificate and the login that all BMCs of a lab share. Both are created at the first start and reused later.
+ * Immutable.
  */
 public final class ControllerAccess {
 
@@ -72,7 +72,7 @@ public final class ControllerAccess {
         return tls;
     }
 
-    /** The PEM file of the certificate that every controller presents. Trusting it means trusting all controllers. */
+    /** The PEM file of the certificate that every BMC presents. Trusting it means trusting all BMCs. */
     public Path certificate() {
         return certificate;
     }

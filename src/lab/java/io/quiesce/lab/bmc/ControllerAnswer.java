@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An HTTP response of a management controller.
+ * An HTTP response of a BMC.
  *
  * @param body a resource, or the error object of DSP0266; empty with status 204
  */

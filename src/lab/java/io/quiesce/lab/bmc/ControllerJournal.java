@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Records every request that a management controller answered, in the order of the answers. Survives a restart.
+ * Records every request that a BMC answered, in the order of the answers. Survives a restart.
  *
  * <p>An entry has the request's method and path, and the type of a reset. Headers and the rest of the body are left
  * out, because they may contain secrets.
@@ -20,7 +20,7 @@ public final class ControllerJournal {
         this.file = file;
     }
 
-    /** @param arrived when the request arrived, which for a slow controller is long before its answer */
+    /** @param arrived when the request arrived, which for a slow BMC is long before its answer */
     public synchronized void answered(Instant arrived, String request, int status) {
         ObjectNode line = StateFile.object().put("time", arrived.toString());
         StateFile.appendLine(file, line.put("request", request).put("status", status));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The errors of a management controller, in the error object of DSP0266.
+ * The errors of a BMC, in the error object of DSP0266.
  *
  * <p>Ids and sentences come from DMTF's base registry 1.8 (DSP8011). {@link #ALREADY_ON} and {@link #ALREADY_OFF} use
  * Dell's, because DMTF leaves open how to refuse an impossible reset. iDRAC answers 409 as here, iLO answers 400, and

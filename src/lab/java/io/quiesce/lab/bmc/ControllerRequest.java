@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An HTTP request to a management controller.
+ * An HTTP request to a BMC.
  *
  * @param path the decoded path, without a trailing slash
  * @param headers the header values by lower-case name

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The sessions of one management controller. As on real controllers, their number is limited and idle sessions expire.
- * All sessions end when the controller stops. Thread-safe.
+ * The sessions of one BMC. As on real BMCs, their number is limited and idle sessions expire. All sessions end when the
+ * BMC stops. Thread-safe.
  */
 public final class ControllerSessions {
 

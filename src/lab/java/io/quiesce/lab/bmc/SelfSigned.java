@@ -29,7 +29,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A self-signed certificate and its key in PEM files, as management controllers have from the factory. */
+/** A self-signed certificate and its key in PEM files, as BMCs have from the factory. */
 final class SelfSigned {
 
     private static final int SERIAL_BITS = 64;

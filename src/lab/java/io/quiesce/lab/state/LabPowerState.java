@@ -3,7 +3,7 @@ package io.quiesce.lab.state;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * The power state that a node's management controller reports, in the terms of Redfish (DMTF DSP0268).
+ * The power state that a node's BMC reports, in the terms of Redfish (DMTF DSP0268).
  *
  * <p>On does not mean that the system runs. A node has power while it boots, hangs or shuts down. Pure.
  */

@@ -5,7 +5,7 @@ public final class Exit {
 
     public static final int OK = 0;
 
-    /** A fault was found, or a run is not done. */
+    /** A problem was found, or a run did not succeed. */
     public static final int FAULT = 1;
 
     public static final int USAGE = 2;

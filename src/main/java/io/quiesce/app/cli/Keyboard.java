@@ -19,7 +19,7 @@ final class Keyboard {
 
     private final BufferedReader lines;
 
-    /** A read that its caller gave up. It serves the next caller. */
+    /** A read that its caller stopped waiting for. The next caller gets its line. */
     private @Nullable FutureTask<Optional<String>> pending;
 
     private boolean ended;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  */
 public record Text(String value, Style style) {
 
-    /** Also the marks that reverse the direction of writing. Line feeds and tabs stay. */
+    /** Control characters other than line feed and tab, and the marks that reverse the direction of writing. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202A-\\u202E\\u2066-\\u2069&&[^\\n\\t]]");
 
     /** How a terminal shows a text. */

@@ -53,7 +53,7 @@ class Assembly {
         return Clock.systemUTC();
     }
 
-    /** The zone in which people read times. The machine's own is taken if none is set. */
+    /** The time zone in which times are shown. Defaults to the system's. */
     @Bean
     ZoneId zone(@Value("${quiesce.zone:}") String name) {
         ZoneId zone;
@@ -116,7 +116,7 @@ class Assembly {
         return watch;
     }
 
-    /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */
+    /** Removes the last job directories when a run ends. During a run, each change removes those of earlier changes. */
     @Bean
     RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
         return runId -> shells.removeWhatIsDue();
@@ -127,7 +127,7 @@ class Assembly {
         return new PowerControls(System.getenv(), shells::runOn, presence::mayAct);
     }
 
-    /** Runs no command of a store here, since that could hold up the start. */
+    /** Warns of unavailable secrets. Those that come from a command are not tried, since that could delay the start. */
     @Bean
     SecretFetcher secretFetcher(Inventory inventory) {
         SecretFetcher fetcher = new SecretFetcher(System.getenv());

@@ -31,7 +31,7 @@ final class CompilerPause {
             start.run();
         } finally {
             if (isOff) {
-                // each call removes one of the two
+                // each call removes one of the two directives
                 diagnose("compilerDirectivesRemove");
                 diagnose("compilerDirectivesRemove");
             }

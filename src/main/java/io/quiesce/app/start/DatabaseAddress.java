@@ -17,8 +17,8 @@ import org.springframework.core.env.MapPropertySource;
  * except for {@link DurablePath#SETTINGS}.
  *
  * <p>H2 writes each commit at once, so that the commit survives a killed process. By default H2 writes up to half a
- * second later. The transcript could then miss commands that the hosts received, and a step would repeat its acts under
- * a new id. With {@link DurablePath}, the commit survives a power cut too.
+ * second later. The transcript could then miss commands that the hosts received, and a step would repeat its changes
+ * under a new id. With {@link DurablePath}, the commit survives a power cut too.
  *
  * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
  * Cancelling a running step could then stop the whole engine.
@@ -43,10 +43,13 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     private static final Map<String, String> POSTGRESQL =
             Map.of("ApplicationName", "quiesce", "connectTimeout", "5", "tcpKeepAlive", "true");
 
-    /** A statement of ours or of the engine's takes milliseconds. */
+    /** Generous, since the statements of Quiesce and Camunda take milliseconds. */
     private static final Duration MAX_STATEMENT = Duration.ofSeconds(30);
 
-    /** Indexing 17 million words takes minutes. A migration that times out would begin again at each start. */
+    /**
+     * A migration can take minutes, as when it indexes 17 million words. One that timed out would begin again at each
+     * start.
+     */
     private static final Duration MAX_MIGRATION = Duration.ofHours(2);
 
     private static final String INIT_SQL = "spring.datasource.hikari.connection-init-sql";

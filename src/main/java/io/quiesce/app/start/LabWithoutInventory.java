@@ -18,14 +18,14 @@ import org.springframework.core.env.MapPropertySource;
 
 /**
  * Starts the lab when no inventory is configured and the working directory has none. The lab hands over only files. The
- * rest of the application does not know that the nodes are pretended.
+ * rest of the application does not know that the nodes are simulated.
  */
 final class LabWithoutInventory implements ApplicationContextInitializer<GenericApplicationContext> {
 
     /** The property source that exists only if this class has started a lab. */
     static final String SETTINGS = "lab";
 
-    /** A pretended node goes down or comes up within seconds. */
+    /** A simulated node goes down or comes up within seconds. */
     private static final Map<String, Object> SHORT_TIMEOUTS = Map.of(
             "quiesce.drain.stuck-after",
             "30s",

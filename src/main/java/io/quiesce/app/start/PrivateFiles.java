@@ -19,7 +19,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Keeps the other users of the machine out of the database file, which holds the people's passwords as hashes.
+ * Keeps the other users of the host out of the database file, which holds the people's passwords as hashes.
  *
  * <p>Only the folder {@code data} is ours as a whole. A database may also lie in a folder that others use, such as
  * {@code /tmp}. That folder stays as it is.

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
-/** The server's arguments. One that nothing reads is refused, since ignoring it could start the lab by mistake. */
+/** The server's arguments. Unknown ones are refused, since ignoring a typo could start the lab by mistake. */
 record ServerArguments(List<String> forSpring) {
 
     private static final Set<String> SWITCHES = Set.of("--quiesce.reset-admin", "--quiesce.lab-database");

@@ -8,7 +8,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 
 /**
- * A node's answer to an act. Only a later probe shows whether the act took effect.
+ * A node's answer to a change. Only a later probe shows whether the change took effect.
  *
  * @param accepted whether the program exited with 0
  * @param lastLine the last line of stderr, or else of stdout, for the operator; empty if the program printed nothing
@@ -17,18 +17,18 @@ public record ActReceipt(boolean accepted, String lastLine) {
 
     private static final int KILLED = 128;
 
-    /** Sends an act and takes any exit code for an answer. */
+    /** Sends a change, and returns a receipt whatever its exit code. */
     public static Reading<ActReceipt> by(CommandRunner runner, Target target, Command act) {
         return from(runner.run(target, act));
     }
 
-    /** Takes any exit code for an answer. */
+    /** Returns a receipt if the command has exited, with any exit code. */
     public static Reading<ActReceipt> from(CommandResult result) {
         return Reading.of(result, exited -> new Reading.Read<>(of(exited)));
     }
 
     /**
-     * Like {@link #by}, but the result is not read if the program was killed (exit code above 128). The operation that
+     * Like {@link #by}, but returns {@code NotRead} if the program was killed (exit code above 128). The operation that
      * the program requested may continue without it.
      */
     public static Reading<ActReceipt> unlessKilled(CommandRunner runner, Target target, Command act) {

@@ -51,7 +51,7 @@ public final class Applications {
                                 exited));
     }
 
-    /** Returns the lines that a change of these applications sends, by application. */
+    /** Returns each named application's {@code running} line, followed by the line that {@code change} selects. */
     public static Map<String, String> lines(
             Cluster cluster, Collection<String> names, Function<Application, String> change) {
         return cluster.applications().stream()

@@ -72,7 +72,10 @@ public final class BlockerProbe {
             }
             """;
 
-    /** Shell lines that end a script if anything blocks. They leave only an instant for new work to begin unseen. */
+    /**
+     * Shell lines that exit the script if a blocker exists. Placed just before the shutdown, they leave only an instant
+     * in which a new blocker could go unnoticed.
+     */
     static final String GUARD = FUNCTIONS
             + """
             blockers=$(package_managers; inhibitors)

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The boot in which a machine answered.
+ * A host's current boot: its ids, its kernel and the state of its init system.
  *
- * @param machineId empty if the machine has none
+ * @param machineId empty if the host has none
  * @param id the kernel's id of this boot; empty if the system has none
- * @param state what the init system says: a word of systemd, a pair of runlevels, or nothing
+ * @param state the output of {@code systemctl is-system-running} or of {@code runlevel}; may be empty
  * @param jobs the units that systemd is busy with, while it starts or stops the system
- * @param lacks what Quiesce would need to reboot the machine
+ * @param lacks the missing prerequisites for rebooting the host
  */
 @Sends(value = "uname -r", source = "coreutils 9.1, uname(1)", seen = "9.1")
 @Sends(value = "systemctl is-system-running, list-units, list-jobs", source = "systemd 252, systemctl(1)")

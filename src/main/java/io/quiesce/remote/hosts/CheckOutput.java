@@ -94,7 +94,11 @@ public record CheckOutput(String name, Cluster cluster) {
                 .toList();
     }
 
-    /** @param answers of the one node that answered for the cluster, or of all that were asked in vain; not empty */
+    /**
+     * Returns the result of a check that one node runs for the whole cluster.
+     *
+     * @param answers the result from the node that answered, or from all nodes tried if none did; not empty
+     */
     public CheckResult ofCluster(Map<Target, CommandResult> answers) {
         List<CheckResult> each = answers.entrySet().stream()
                 .map(answer -> read(cluster.name(), answer.getKey().node(), answer.getValue()))

@@ -21,7 +21,8 @@ public record Identity(String node, String name, List<String> ids) {
 
     /**
      * Shell lines that set {@code $id} to the machine's primary id: the stack's id, or else the operating system's. The
-     * survey and the guard must read the id the same way, or they would take one machine for two.
+     * pre-flight checks and the check just before a change must read it the same way, or one machine would look like
+     * two.
      */
     public static final String READ_ID =
             """

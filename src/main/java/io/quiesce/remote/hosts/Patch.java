@@ -102,7 +102,7 @@ public final class Patch {
         return patch.describedAs("Patch the host");
     }
 
-    /** Tries the patch dry, with the package lists that the node has. It fetches none, so that a plan changes nothing. */
+    /** Does a dry run of the patch. It does not refresh the package lists, because planning must change nothing. */
     public static Reading<Preview> preview(Target target, List<String> packages, CommandRunner runner) {
         String script = functions(packages) + "echo \"$manager\"; would_change\n";
         return Reading.of(runner.runProbe(target, Command.read("patch-preview", script, DEADLINE)), Patch::readPreview);

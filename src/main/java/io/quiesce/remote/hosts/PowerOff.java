@@ -19,7 +19,7 @@ import java.time.Duration;
 @Sends(value = "shutdown -h now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)", seen = "252")
 public final class PowerOff {
 
-    /** Shell lines that print nothing if the login may shut the machine down. They change nothing. */
+    /** Shell lines that print nothing if the login may shut the host down. They change nothing. */
     public static final String PRIVILEGE_CHECK = Boot.privilegeCheck("CanPowerOff");
 
     public static final String LINE = "shutdown -h now";
@@ -33,7 +33,7 @@ public final class PowerOff {
         this.runner = runner;
     }
 
-    /** The answer of the machine that was asked. */
+    /** The host's answer to the shutdown request. */
     public sealed interface PowerOffAnswer {
         /** The node will go down in a moment. */
         record Requested() implements PowerOffAnswer {}
@@ -50,7 +50,7 @@ public final class PowerOff {
     }
 
     /**
-     * Asks a node to shut down. A repeated act with the same id is not started again.
+     * Asks a node to shut down. A repeated change with the same id is not started again.
      *
      * @param expectedMachineId the node's machine id when the plan was made; never blank
      */

@@ -20,14 +20,14 @@ public final class Reboot {
     private static final Duration REQUEST_POLL = Duration.ofSeconds(1);
 
     private static final int OTHER_BOOT = 77;
-    /** Exit codes above this are signals, with which the shutdown ends its own command. */
+    /** Exit codes above this mean that a signal ended the command, as the shutdown itself may do. */
     private static final int KILLED = 128;
 
     private Reboot() {}
 
     /**
-     * Returns the change that reboots this machine out of this boot, and does nothing in any other. So no repetition can
-     * reboot twice, even if the job directory is lost with the boot. It also does nothing beside a {@link Blocker}.
+     * Returns a command that reboots the host only if its machine id and boot id still match, and no {@link Blocker}
+     * exists. Repeating it therefore cannot reboot twice, even if the reboot has removed the job directory.
      */
     public static Command request(String machineId, String bootId) {
         if (machineId.isBlank() || bootId.isBlank()) {
@@ -53,7 +53,10 @@ public final class Reboot {
         return command.id().equals(ID) || command.id().endsWith("." + ID);
     }
 
-    /** Whether the node has refused the request. One that finds another boot came too late, as the next probe shows. */
+    /**
+     * Whether the node has refused the request. A mismatch of the ids is no refusal: the request came too late, which
+     * the next probe will show.
+     */
     public static boolean isRefusal(CommandResult result) {
         return result instanceof Exited exited
                 && !exited.ok()

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Recognises the commands with which a run takes a node down, as far as their words show it. A reboot that is hidden in
- * a script is not recognised, and costs one question. Pure.
+ * Recognises command lines that reboot or power off a node, by the programs that they name. A reboot inside a script is
+ * not recognised, so the run asks the operator about it. Pure.
  */
 public final class RebootCommands {
 
@@ -38,7 +38,10 @@ public final class RebootCommands {
         return program.equals("systemctl") ? verb.anyMatch(PROGRAMS::contains) : PROGRAMS.contains(program);
     }
 
-    /** Whether a request to go down was refused or never sent. It may end itself by a signal, which is no refusal. */
+    /**
+     * Whether a reboot or shutdown was refused or never sent. A command that a signal ended does not count as refused,
+     * because the shutdown may have killed it.
+     */
     public static boolean hadNoEffect(CommandResult result) {
         return result instanceof NotStarted || (result instanceof Exited exited && !exited.ok() && exited.isAnswer());
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A node's answer to the inventory's {@code needed} line.
+ * Whether a node needs a reboot, according to the inventory's {@code needed} command line.
  *
  * @param output what the line printed, shortened to one line
  */
@@ -26,11 +26,17 @@ public record RebootNeed(boolean isNeeded, String output) {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int MAX_OUTPUT = 300;
 
-    /** The complaints of dash, bash, zsh, env and sudo about a program, unlike those of a program about a file. */
+    /**
+     * Matches the errors of dash, bash, zsh, env and sudo for a missing program, but not a program's error for a
+     * missing file.
+     */
     private static final Pattern NOT_FOUND = Pattern.compile(
             "(?m)^.*(: not found|command not found.*)$|^(\\S*sh|env): .*: (No such file or directory|Permission denied)$");
 
-    /** A line with any of these may leave a program out, or find it by its own means. */
+    /**
+     * Shell syntax with which a line may skip a program or find it elsewhere. The programs of such a line are not
+     * looked up.
+     */
     private static final Pattern INDIRECT =
             Pattern.compile("&&|\\|\\||[(){}`\\\\#]|<<|PATH|\\b(if|case|for|while|cd|source)\\b|(^|\\s)\\. ");
 
@@ -61,7 +67,10 @@ public record RebootNeed(boolean isNeeded, String output) {
         return NOT_FOUND.matcher(exited.err().text()).results().findFirst().map(MatchResult::group);
     }
 
-    /** A negation or a pipe hides the exit code 127, and the shell's complaint may be discarded or translated. */
+    /**
+     * Checks that the line's programs exist. A negation or a pipe hides the exit code 127, and the shell's error
+     * message may be discarded or translated.
+     */
     private static Optional<String> missingProgram(Target target, String line, CommandRunner runner) {
         String bare = line.replaceAll("'[^']*'|\"[^\"]*\"", "''").strip();
         if (!bare.matches("(?s).*[!|;\n].*") || INDIRECT.matcher(bare).find()) {

@@ -11,13 +11,17 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks a node whether a change still runs there. Any run may ask, because the probe neither starts nor collects it. */
+/**
+ * Asks a node whether the job of a change still runs. Any run may ask, because the probe neither starts the job nor
+ * collects its result.
+ */
 @Sends(value = "ps axeww", source = "ps(1) of procps")
 public final class RunningJob {
 
     /**
-     * An exit code proves the end, even if the change has left a daemon behind. Without one, a process that carries the
-     * change's mark decides, so a reboot ends it too. The mark is split in two, or awk would find itself.
+     * A stored exit code proves that the job has ended, even if it left a daemon behind. Otherwise the job runs as long
+     * as a process has its id in {@code QUIESCE_COMMAND}, so a reboot ends it too. That name is split in two, or awk
+     * would match itself.
      */
     private static final String PROBE =
             """

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a response body as UTF-8 and fails above a size limit. The server may not be a controller at all. */
+/** Reads a response body as UTF-8 and fails above a size limit. The server may not be a BMC at all. */
 final class CappedText implements BodySubscriber<String> {
 
     private final int maxBytes;

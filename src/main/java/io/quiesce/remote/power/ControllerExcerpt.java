@@ -1,6 +1,6 @@
 package io.quiesce.remote.power;
 
-/** Formats a controller's output for a one-line message. */
+/** Formats a BMC's output for a one-line message. */
 final class ControllerExcerpt {
 
     private static final int MAX_LENGTH = 200;

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** A management controller that is spoken to by {@code ipmitool}. */
+/** Drives a BMC through {@code ipmitool}. */
 @Sends(
         value = "ipmitool -I lanplus power status, on, off; mc guid",
         source = "ipmitool 1.8.19, ipmitool(1)",
@@ -31,14 +31,14 @@ final class IpmiController implements PowerDriver {
 
     /**
      * Messages of ipmitool which prove that the request was refused or never sent (lib/ipmi_chassis.c,
-     * lib/ipmi_main.c). After an unknown error the controller may have received the request.
+     * lib/ipmi_main.c). After an unknown error the BMC may have received the request.
      */
     private static final Pattern NOTHING_DONE =
             Pattern.compile("Set Chassis Power Control to .* failed:|is longer than \\d+ bytes|Username is too long");
 
     /**
-     * {@code ipmitool} prints the same error for a refused login (after 0.1 s) and an absent controller (after 20 s).
-     * This threshold lies halfway, which leaves time for the connection to a management host.
+     * {@code ipmitool} prints the same error for a refused login (after 0.1 s) and an absent BMC (after 20 s). This
+     * threshold lies halfway, which leaves time for the connection to a management host.
      */
     private static final Duration MAX_REFUSAL = Duration.ofSeconds(10);
 
@@ -160,7 +160,7 @@ final class IpmiController implements PowerDriver {
         return refusal ? PowerRequestFailed.loginRefused(why) : PowerRequestFailed.notSent(Reason.UNREACHABLE, why);
     }
 
-    /** After an unexpected result a read has simply failed, but an act may have taken effect. */
+    /** After an unexpected result, a query has simply failed, but a change may have taken effect. */
     private static PowerRequestFailed unexpected(PowerRequest request, String why) {
         return request.isRead() ? PowerRequestFailed.refused(why) : PowerRequestFailed.unclear(why);
     }
@@ -169,7 +169,7 @@ final class IpmiController implements PowerDriver {
         return ControllerExcerpt.of(password.hiddenIn(output.text()));
     }
 
-    /** Names the controller in messages for the operator. */
+    /** Names the BMC in messages for the operator. */
     @Override
     public String toString() {
         return "the BMC at " + control.address();

@@ -10,10 +10,10 @@ import io.quiesce.inventory.SshAccess;
 public interface ManagementHosts {
 
     /**
-     * Runs a read command on the host. The transcript does not record it, because its input is a password.
+     * Runs a read-only command on the host. The transcript does not record it, because its input is a password.
      *
      * @param host the management host and the login user
-     * @param like the SSH access of the controlled node, whose identity and known hosts are used
+     * @param like the SSH access of the BMC's node, whose identity and known hosts are used
      */
     CommandResult run(JumpHost host, SshAccess like, Command command);
 }

@@ -14,15 +14,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Switches nodes on and off through their power controls, and reads their power state. As thread-safe as its runner.
+ * Switches nodes on and off through their BMCs, and reads their power state. As thread-safe as its runner.
  *
  * <p>Every request is a command with a line in the transcript. Read the state before switching: a request for the
- * current state changes nothing, and some controllers refuse it. Read the state afterwards too, because
+ * current state changes nothing, and some BMCs refuse it. Read the state afterwards too, because
  * {@link Switched.SwitchAccepted} does not prove that the node was switched.
  */
 public final class Power {
 
-    // ipmitool gives up on a controller that is not there after 20 s
+    // ipmitool gives up on a BMC that is not there after 20 s
     private static final Duration READ_DEADLINE = Duration.ofSeconds(30);
     private static final Duration SWITCH_DEADLINE = Duration.ofSeconds(60);
 
@@ -38,14 +38,14 @@ public final class Power {
                 && PowerRequest.of(command.line()).filter(PowerRequest::isRead).isEmpty();
     }
 
-    /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable control. */
+    /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable BMC. */
     public PowerState read(Target target) {
         return state(run(target, PowerRequest.STATE));
     }
 
     /**
-     * Reads the UUID of the machine that a node's power control belongs to. Returns empty on any failure, and if the
-     * control reports no UUID or a placeholder.
+     * Reads the UUID of the machine that a node's BMC belongs to. Returns empty on any failure, and if the BMC reports
+     * no UUID or a placeholder.
      */
     public Optional<SystemUuid> uuid(Target target) {
         CommandResult result = run(target, PowerRequest.UUID);

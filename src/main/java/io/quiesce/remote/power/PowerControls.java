@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** Creates each node's power control from its entry in the inventory. Thread-safe; sends nothing by itself. */
+/** Creates each node's {@link PowerDriver} from its entry in the inventory. Thread-safe; sends nothing by itself. */
 public final class PowerControls {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -34,10 +34,10 @@ public final class PowerControls {
     private final Map<Optional<Path>, HttpClient> clients = new ConcurrentHashMap<>();
 
     /**
-     * Uses the default timeouts: 5 s to connect, and 10 s for one query to a Redfish controller.
+     * Uses the default timeouts: 5 s to connect, and 10 s for one query to a Redfish BMC.
      *
      * @param environment the environment variables, for passwords that the inventory takes from a variable
-     * @param hosts runs {@code ipmitool} for controllers that are reachable only from a management host
+     * @param hosts runs {@code ipmitool} for BMCs that are reachable only from a management host
      * @param mayAct checked just before each switch request. An engine that stalled for long is presumed dead, and
      *     another engine may have switched the node off and on since.
      */
@@ -81,7 +81,10 @@ public final class PowerControls {
         return (request, id, limit) -> PowerRequestFailed.refused(why).result();
     }
 
-    /** A store may take long to answer, and that must not delay a request that has passed {@code mayAct}. */
+    /**
+     * Fetches the password first, so that it is cached. A slow secret store must not delay a request after this engine
+     * has checked that it may still send changes.
+     */
     private PowerDriver afterFetching(SecretSource password, PowerDriver driver) {
         return (request, id, limit) -> {
             try {
@@ -111,7 +114,7 @@ public final class PowerControls {
                     .connectTimeout(connect)
                     // a proxy set for the JVM, for example by -Dhttps.proxyHost, must not carry traffic to BMCs
                     .proxy(HttpClient.Builder.NO_PROXY)
-                    // controllers speak HTTP/1.1, and an offer of HTTP/2 confuses some
+                    // BMCs speak HTTP/1.1, and an offer of HTTP/2 confuses some
                     .version(HttpClient.Version.HTTP_1_1)
                     // RedfishService checks redirects itself, so that the password never goes to another host
                     .followRedirects(HttpClient.Redirect.NEVER);

@@ -3,7 +3,7 @@ package io.quiesce.remote.power;
 import io.quiesce.core.command.CommandResult;
 import java.time.Duration;
 
-/** The power control of one node. Thread-safe. */
+/** Sends the power requests for one node, by Redfish, IPMI or wake-on-LAN. Thread-safe. */
 interface PowerDriver {
 
     /**
@@ -12,7 +12,7 @@ interface PowerDriver {
      * @param id the command id, which identifies the request if it runs on a management host
      * @return on success, {@code Exited(0)} with a {@link PowerWord} or the requested UUID. On refusal, {@code Exited}
      *     with another code and the reason on stderr. Other results mean the same as for a shell command. Failures of
-     *     the control or the network are returned, never thrown.
+     *     the BMC or the network are returned, never thrown.
      */
     CommandResult ask(PowerRequest request, String id, Duration limit);
 }

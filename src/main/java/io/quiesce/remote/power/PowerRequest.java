@@ -3,10 +3,10 @@ package io.quiesce.remote.power;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The requests to a power control, each with its command line for the transcript. */
+/** The requests to a BMC, each with its command line for the transcript. */
 enum PowerRequest {
     STATE("state"),
-    /** Reads the UUID of the controlled machine, if the control reports one. */
+    /** Reads the host's UUID, if the BMC reports one. */
     UUID("uuid"),
     ON("on"),
     /** The power is cut. */

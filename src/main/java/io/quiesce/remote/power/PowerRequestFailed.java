@@ -10,8 +10,8 @@ import io.quiesce.core.command.Output;
 import java.time.Duration;
 
 /**
- * A failed request to a power control. The result tells whether the request may still have taken effect. The message is
- * shown to the operator: one clause without a full stop. Never leaves the package.
+ * A failed request to a BMC. The result tells whether the request may still have taken effect. The message is shown to
+ * the operator: one clause without a full stop. Never leaves the package.
  */
 final class PowerRequestFailed extends Exception {
 
@@ -26,7 +26,7 @@ final class PowerRequestFailed extends Exception {
         this.result = result;
     }
 
-    /** The control was not reached, or not asked. */
+    /** The BMC was not reached, or not asked. */
     static PowerRequestFailed notSent(Reason reason, String why) {
         return new PowerRequestFailed(why, new NotStarted(reason, why));
     }
@@ -38,17 +38,17 @@ final class PowerRequestFailed extends Exception {
                 "not sent, since another engine may have taken over: this one stalled or cannot reach the database");
     }
 
-    /** The control answered and did nothing, or the server that answered cannot be trusted as the control. */
+    /** The BMC answered and did nothing, or the server that answered cannot be trusted as the BMC. */
     static PowerRequestFailed refused(String why) {
         return new PowerRequestFailed(why, new Exited(REFUSED, Output.EMPTY, Output.of(why)));
     }
 
-    /** The control did not let us in, and did nothing. */
+    /** The BMC refused the login, and did nothing. */
     static PowerRequestFailed loginRefused(String why) {
         return new PowerRequestFailed(why, new Exited(LOGIN_REFUSED, Output.EMPTY, Output.of(why)));
     }
 
-    /** Whether the login failed: the control or the management host refused it, or the password is unavailable. */
+    /** Whether the login failed: the BMC or the management host refused it, or the password is unavailable. */
     static boolean isLoginRefused(CommandResult result) {
         return (result instanceof Exited exited && exited.code() == LOGIN_REFUSED)
                 || (result instanceof NotStarted notStarted && notStarted.reason() == Reason.LOGIN_REFUSED);
@@ -64,7 +64,9 @@ final class PowerRequestFailed extends Exception {
         return new PowerRequestFailed(why, new ConnectionLost(why, Output.EMPTY, Output.EMPTY));
     }
 
-    /** Converts the failure of a query that precedes an act. The act was not sent, so its effect is not in doubt. */
+    /**
+     * Converts the failure of a query that precedes a change. The change was not sent, so its effect is not in doubt.
+     */
     PowerRequestFailed beforeTheAct() {
         String why = String.valueOf(getMessage());
         if (result instanceof TimedOut) {

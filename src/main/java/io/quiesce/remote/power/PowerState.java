@@ -1,6 +1,6 @@
 package io.quiesce.remote.power;
 
-/** A node's power state, as its power control reports it. An unknown state never counts as off. */
+/** A node's power state, as its BMC reports it. An unknown state never counts as off. */
 public sealed interface PowerState {
 
     /** The node has power. Whether its system has started is another question. */
@@ -18,10 +18,10 @@ public sealed interface PowerState {
     }
 
     /**
-     * The power control did not answer, or its answer was not understood.
+     * The BMC did not answer, or its answer was not understood.
      *
-     * @param why one clause for an operator, without a full stop; it names the control, never a secret
-     * @param loginRefused whether Quiesce cannot log in to the control; waiting does not help, a person must fix it
+     * @param why one clause for an operator, without a full stop; it names the BMC, never a secret
+     * @param loginRefused whether Quiesce cannot log in to the BMC; waiting does not help, a person must fix it
      */
     record PowerUnknown(String why, boolean loginRefused) implements PowerState {
         public PowerUnknown(String why) {

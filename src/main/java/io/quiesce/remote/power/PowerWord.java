@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A power control's answer, as one word on the standard output of its command. */
+/** A BMC's answer, as one word on the standard output of its command. */
 enum PowerWord {
     ON("on"),
     OFF("off"),
     POWERING_ON("powering-on"),
     POWERING_OFF("powering-off"),
-    /** The control accepted the request. */
+    /** The BMC accepted the request. */
     ACCEPTED("accepted"),
     /** The request was sent, but the protocol does not confirm its arrival. */
     SENT("sent");
@@ -34,7 +34,7 @@ enum PowerWord {
         return Arrays.stream(values()).filter(word -> word.text.equals(answer)).findFirst();
     }
 
-    /** Returns the power state that this word names; empty for the answer to an act. */
+    /** Returns the power state that this word names; empty for the answer to a change. */
     Optional<PowerState> state() {
         return switch (this) {
             case ON -> Optional.of(new PowerState.On());

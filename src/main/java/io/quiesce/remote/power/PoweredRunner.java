@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends power commands to the node's power control, and passes all other commands to the shell runner.
+ * Sends power commands to the node's BMC, and passes all other commands to the shell runner.
  *
  * <p>A power request is sent at most once, on the caller's thread. An interrupt or the deadline ends the wait, but a
  * request that was sent may still take effect.
@@ -24,7 +24,7 @@ public final class PoweredRunner implements CommandRunner {
     private final Inventory inventory;
     private final PowerControls controls;
 
-    /** @param shells runs everything that is not for a power control */
+    /** @param shells runs everything that is not for a BMC */
     public PoweredRunner(CommandRunner shells, Inventory inventory, PowerControls controls) {
         this.shells = shells;
         this.inventory = inventory;
@@ -32,7 +32,7 @@ public final class PoweredRunner implements CommandRunner {
     }
 
     /**
-     * Runs a command in the node's shell, or asks its power control.
+     * Runs a command in the node's shell, or asks its BMC.
      *
      * @throws IllegalArgumentException if the line of a power command is not a known request
      */
@@ -61,7 +61,7 @@ public final class PoweredRunner implements CommandRunner {
                 "a BMC was asked for '%s', expected one of %s".formatted(command.line(), lines));
     }
 
-    /** Concerns only shell commands, because a power control stores no results. */
+    /** Concerns only shell commands, because a BMC stores no results. */
     @Override
     public void forget(Target target, String id) {
         shells.forget(target, id);

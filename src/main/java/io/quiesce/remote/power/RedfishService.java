@@ -20,21 +20,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources and actions of one management controller, as JSON (DMTF DSP0266). An instance serves one power request
- * on one thread. Closing it ends the session, if one was opened.
+ * The resources and actions of one BMC, as JSON (DMTF DSP0266). An instance serves one power request on one thread.
+ * Closing it ends the session, if one was opened.
  */
 final class RedfishService implements AutoCloseable {
 
     private static final String SERVICE = "/redfish/v1/";
 
-    /** The schema's path for sessions. It is used unless the controller's service root names another. */
+    /** The schema's path for sessions. It is used unless the BMC's service root names another. */
     private static final String SESSIONS = SERVICE + "SessionService/Sessions";
 
     private static final Pattern TITLE = Pattern.compile("<title>([^<]*)</title>", Pattern.CASE_INSENSITIVE);
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
-    /** Redirects that ask the client to repeat the request elsewhere. The controller has not executed it. */
+    /** Redirects that ask the client to repeat the request elsewhere. The BMC has not executed it. */
     private static final Set<Integer> REDIRECTS = Set.of(307, 308);
 
     private static final int UNAVAILABLE = 503;
@@ -146,7 +146,7 @@ final class RedfishService implements AutoCloseable {
 
     /**
      * Reads the path for sessions from the service root, which needs no login (DSP0266, "Session login"). iDRAC 7 and 8
-     * use a different path from other controllers.
+     * use a different path from other BMCs.
      */
     private String sessionsPath() throws PowerRequestFailed {
         HttpResponse<String> response =
@@ -163,7 +163,7 @@ final class RedfishService implements AutoCloseable {
         return link.startsWith(SERVICE) && !link.contains("..");
     }
 
-    /** Returns the logout URI. It must be a session of the same controller, because the token is sent there. */
+    /** Returns the logout URI. It must be a session of the same BMC, because the token is sent there. */
     private static Optional<URI> logoutUri(URI sessions, HttpResponse<String> response) {
         String below = sessions.getRawPath().replaceFirst("/+$", "") + "/";
         return Stream.concat(
@@ -182,7 +182,7 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    /** Logs out, because a controller allows only a few open sessions. */
+    /** Logs out, because a BMC allows only a few open sessions. */
     @Override
     public void close() {
         Session open = session;
@@ -205,7 +205,7 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    /** Allows a redirect within the controller only, to protect the password. Some redirect to add a trailing slash. */
+    /** Allows a redirect within the BMC only, to protect the password. Some redirect to add a trailing slash. */
     private URI redirectTarget(URI uri, HttpResponse<String> response) throws PowerRequestFailed {
         String location = response.headers().firstValue("Location").orElse("");
         URI target = uri.resolve(uri(location));
@@ -221,7 +221,7 @@ final class RedfishService implements AutoCloseable {
                 && String.valueOf(to.getRawAuthority()).equalsIgnoreCase(uri.getRawAuthority());
     }
 
-    /** Prepares the controller's text for a message, see {@link RedfishWire#excerpt}. */
+    /** Prepares the BMC's text for a message, see {@link RedfishWire#excerpt}. */
     String excerpt(String text) {
         return wire.excerpt(text);
     }
@@ -243,7 +243,7 @@ final class RedfishService implements AutoCloseable {
                 .formatted(this, path, wire.excerpt(response.body())));
     }
 
-    /** Quotes the controller's message: a valid login may still lack a privilege, a licence or a password change. */
+    /** Quotes the BMC's message: a valid login may still lack a privilege, a licence or a password change. */
     private PowerRequestFailed loginRefused(HttpResponse<String> response) {
         String what = response.statusCode() == FORBIDDEN
                 ? "%s forbids this to '%s' (%d)%s"
@@ -282,7 +282,7 @@ final class RedfishService implements AutoCloseable {
         return Json.parse(text).orElse(MissingNode.getInstance());
     }
 
-    /** Names the controller in messages for the operator. */
+    /** Names the BMC in messages for the operator. */
     @Override
     public String toString() {
         return wire.toString();

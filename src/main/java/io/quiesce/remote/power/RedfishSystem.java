@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One system of a management controller: {@code PowerState}, {@code UUID} and {@code Reset} of a Redfish
- * {@code ComputerSystem} (DMTF DSP0268).
+ * One system of a BMC: {@code PowerState}, {@code UUID} and {@code Reset} of a Redfish {@code ComputerSystem} (DMTF
+ * DSP0268).
  *
  * <p>If the system does not offer the reset that is needed, no other type is sent. It could be more forceful.
  */
@@ -103,7 +103,7 @@ final class RedfishSystem implements PowerDriver {
     }
 
     /**
-     * Returns the allowed reset types; empty if the controller lists none. They are listed in the action itself or, on
+     * Returns the allowed reset types; empty if the BMC lists none. They are listed in the action itself or, on
      * OpenBMC, AMI, Cray and Supermicro, in a separate resource (DSP0266, "Action info annotation").
      */
     private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws PowerRequestFailed {
@@ -161,7 +161,7 @@ final class RedfishSystem implements PowerDriver {
                 .formatted(service, service.excerpt(String.join(", ", ids)), hasMore ? ", …" : ""));
     }
 
-    /** Requires the link to lead to a system of this controller, because the response from there is trusted. */
+    /** Requires the link to lead to a system of this BMC, because the response from there is trusted. */
     private static String requireInSystems(RedfishService service, String path) throws PowerRequestFailed {
         if (path.startsWith(SYSTEMS + "/") && !path.contains("..")) {
             return path;

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Sends HTTP requests to one management controller, without retries, and turns each transport failure into a message.
- * An instance serves one power request on one thread.
+ * Sends HTTP requests to one BMC, without retries, and turns each transport failure into a message. An instance serves
+ * one power request on one thread.
  */
 final class RedfishWire {
 
@@ -48,7 +48,7 @@ final class RedfishWire {
         secrets.add(secret);
     }
 
-    /** Shortens the controller's text for a message. Hides secrets, because the controller may echo them. */
+    /** Shortens the BMC's text for a message. Hides secrets, because the BMC may echo them. */
     String excerpt(String text) {
         String plain = text;
         for (Secret secret : secrets) {
@@ -154,7 +154,7 @@ final class RedfishWire {
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : excerpt(message);
     }
 
-    /** Names the controller in messages for the operator. */
+    /** Names the BMC in messages for the operator. */
     @Override
     public String toString() {
         return "the BMC at " + controller;

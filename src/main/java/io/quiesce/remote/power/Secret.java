@@ -27,7 +27,7 @@ final class Secret {
         }
     }
 
-    /** A token that a controller gave; as secret as the password that it stands for. */
+    /** Wraps a BMC's session token, which is as secret as the password. */
     static Secret token(String value) {
         return new Secret(value);
     }

@@ -7,13 +7,13 @@ package io.quiesce.remote.power;
  */
 public sealed interface Switched {
 
-    /** The power control accepted the request, or a wake-on-LAN packet was sent, which gets no reply. */
+    /** The BMC accepted the request, or a wake-on-LAN packet was sent, which gets no reply. */
     record SwitchAccepted() implements Switched {}
 
-    /** The power control refused the request, or Quiesce has no means to make it. A retry would not help. */
+    /** The BMC refused the request, or Quiesce has no means to make it. A retry would not help. */
     record SwitchRefused(String why) implements Switched {}
 
-    /** The request was not sent, for example because the control was unreachable or the run was told to stop. */
+    /** The request was not sent, for example because the BMC was unreachable or the run was told to stop. */
     record NotSent(String why) implements Switched {}
 
     /** The request was sent, but its effect is unknown. */

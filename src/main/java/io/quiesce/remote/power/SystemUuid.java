@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The UUID that a board's maker gave to a machine. Both its operating system and its management controller report it.
+ * The UUID that a board's maker gave to a machine. Both its operating system and its BMC report it.
  *
  * <p>The byte order varies. Since version 2.6, SMBIOS stores the first three fields little-endian, but not all boards
- * comply (DMTF DSP0134, section 7.2.1). Two versions of one Supermicro BIOS made the controller report different orders
- * (github.com/metal-stack/go-hal, issue 57). IPMI specifies all sixteen bytes in reverse, many controllers ignore that,
- * and {@code ipmitool} guesses (github.com/ipmitool/ipmitool, issue 25). Two instances are therefore equal if they
- * match in any of these byte orders.
+ * comply (DMTF DSP0134, section 7.2.1). Two versions of one Supermicro BIOS made the BMC report different orders
+ * (github.com/metal-stack/go-hal, issue 57). IPMI specifies all sixteen bytes in reverse, many BMCs ignore that, and
+ * {@code ipmitool} guesses (github.com/ipmitool/ipmitool, issue 25). Two instances are therefore equal if they match in
+ * any of these byte orders.
  *
  * @param text the UUID in the byte order that sorts first, in lower case and without hyphens
  */

@@ -23,9 +23,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Trusts only the certificates in one PEM file. The file is read at each handshake, so it can be replaced while Quiesce
  * runs.
  *
- * <p>A certificate that is itself in the file is trusted without further checks. Controllers sign their own
- * certificates, for names that do not match their address. Any other certificate must come from an authority in the
- * file and bear the controller's name, as usual.
+ * <p>A certificate that is itself in the file is trusted without further checks. BMCs sign their own certificates, for
+ * names that do not match their address. Any other certificate must come from an authority in the file and bear the
+ * BMC's name, as usual.
  */
 final class TrustedCertificates extends X509ExtendedTrustManager {
 

@@ -17,7 +17,7 @@ public final class MaskedResults {
         return masked(result, true);
     }
 
-    /** Leaves the standard output of a command that has exited, for a parser. */
+    /** Masks everything but the standard output of a command that has exited, which a parser needs unchanged. */
     static CommandResult exceptAnswer(CommandResult result) {
         return masked(result, false);
     }
@@ -41,7 +41,7 @@ public final class MaskedResults {
         return new NotStarted(unsent.reason(), SecretMask.KNOWN.hide(unsent.why()));
     }
 
-    /** Drops the digest of the original, with which a guess could be confirmed. */
+    /** If anything is masked, drops the original's digest, which could confirm a guessed secret. */
     private static Output masked(Output output, boolean brokeOff) {
         String text = brokeOff || output.truncated()
                 ? SecretMask.KNOWN.hideInCut(output.text())

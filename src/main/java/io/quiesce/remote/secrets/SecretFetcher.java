@@ -173,7 +173,7 @@ public final class SecretFetcher {
         String run() throws SecretUnavailable;
     }
 
-    /** What one command gave last. Callers wait for each other, so the command runs once for all of them. */
+    /** The cached result of one secret command. Concurrent callers wait, so the command runs once for all of them. */
     private final class LastFetch {
 
         private final ReentrantLock lock = new ReentrantLock();

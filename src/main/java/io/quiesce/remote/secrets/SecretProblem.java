@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A secret of the inventory that cannot be had. This is a warning, since few plans may need it.
+ * A secret of the inventory that cannot be fetched. This is only a warning, since most plans may not need it.
  *
  * @param nodes the nodes whose BMCs have this password; empty for a secret of the cluster
  * @param name the name of a cluster's secret; empty for a BMC password

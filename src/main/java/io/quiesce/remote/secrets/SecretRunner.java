@@ -38,7 +38,10 @@ public final class SecretRunner implements CommandRunner {
     /** How long a cluster's first command waits for secrets that it does not need. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(2);
 
-    /** Four digits tell a changed value, and are too few to confirm a guess. */
+    /**
+     * A tag is the start of a secret's hash, and is stored with the job that got the secret. Four hex digits reveal
+     * that the value has changed, but are too few to confirm a guess.
+     */
     private static final int TAG_DIGITS = 4;
 
     private static final ThreadFactory LEARNERS = DaemonThreads.named("quiesce-secret");
@@ -100,7 +103,10 @@ public final class SecretRunner implements CommandRunner {
         return value;
     }
 
-    /** Tries each secret once, because a host may print one that an earlier run or another engine has given to it. */
+    /**
+     * Fetches each secret once so that it can be masked. A host may print one that it got from an earlier run or
+     * another engine.
+     */
     private void learn(Collection<SecretSource> sources) {
         sources.stream()
                 .map(source -> firstFetches.computeIfAbsent(source, any -> CompletableFuture.supplyAsync(

@@ -12,7 +12,7 @@ import io.quiesce.core.command.Output;
 import java.time.Duration;
 import java.util.Set;
 
-/** Builds the request that launches an act, and interprets the reply. Sends nothing itself. */
+/** Builds the request that launches a change as a detached job, and interprets the reply. Sends nothing itself. */
 record ActLaunch(Command command, boolean sudo) {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -23,7 +23,7 @@ record ActLaunch(Command command, boolean sudo) {
             SecretMask.MASKED
                     + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
 
-    /** @param forgottenIds the acts whose directories the launch removes first */
+    /** @param forgottenIds the jobs whose directories the launch removes first */
     ExecRequest request(int outputCapBytes, Set<String> forgottenIds) {
         // the node keeps up to sixteen times the cap on disk
         int cap = Math.min(outputCapBytes, SshSettings.ACT_OUTPUT_CAP_BYTES);

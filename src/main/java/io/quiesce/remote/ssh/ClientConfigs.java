@@ -34,8 +34,8 @@ final class ClientConfigs {
     }
 
     /**
-     * Whether a list in the syntax of ssh_config allows an algorithm. One that only adds allows all, since sshj offers
-     * the old algorithms by default.
+     * Whether an algorithm list in the syntax of ssh_config allows an algorithm. A list that starts with {@code +} or
+     * {@code ^} allows all, since sshj offers the old algorithms by default.
      */
     static boolean allows(@Nullable String limit, String algorithm) {
         if (limit == null || limit.startsWith("+") || limit.startsWith("^")) {

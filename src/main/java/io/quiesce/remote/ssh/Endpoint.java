@@ -23,7 +23,7 @@ record Endpoint(String name, String user, String host, int port, SshOptions opti
                 target.toString(), ssh.user(), node.address(), node.port(), ssh.options(), via(ssh.jump(), ssh));
     }
 
-    /** Goes the node's way, unless the host has options of its own or is one of the node's jump hosts. */
+    /** Uses the node's jump hosts, unless the management host has its own SSH options or is one of those jump hosts. */
     static Endpoint ofManagementHost(JumpHost host, SshAccess like) {
         Optional<JumpHost> onTheWay = like.jump().stream()
                 .flatMap(JumpHost::chain)

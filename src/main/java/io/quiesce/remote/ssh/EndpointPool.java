@@ -149,7 +149,7 @@ final class EndpointPool {
         }
     }
 
-    /** Gives back a channel that {@link #open} gave. */
+    /** Releases a channel from {@link #open}. */
     void release(Session session) {
         PooledConnection pooled = inUse.remove(session);
         if (pooled != null) {

@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The acts whose outcome is stored and whose directory is still to be removed, per endpoint. */
+/** Queues the job directories to remove, per endpoint. A job is added ("forgotten") once its outcome is stored. */
 final class ForgottenActs {
 
     // this many ids of the maximum length fit into a command line several times over
     private static final int AT_ONCE = 100;
 
-    /** Ids to remove with one command; give it back by {@link ForgottenActs#removed} or {@link ForgottenActs#putBack}. */
+    /**
+     * Ids to remove with one command. Finish each batch with {@link ForgottenActs#removed} or
+     * {@link ForgottenActs#putBack}.
+     */
     record Batch(Endpoint endpoint, Set<String> ids, boolean sudo) {}
 
     // the first and the longest back-off for a node that could not be reached
@@ -96,7 +99,7 @@ final class ForgottenActs {
         return batch;
     }
 
-    /** The batch was sent. */
+    /** Records that the batch was sent, and resets the back-off. */
     synchronized void removed(Batch batch) {
         end(batch);
         PendingRemovals here = waiting.get(batch.endpoint());

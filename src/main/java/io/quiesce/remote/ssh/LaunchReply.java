@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parsed reply of an act's launch script. */
+/** The parsed reply of a job's launch script. */
 sealed interface LaunchReply {
 
     /**
-     * The act ended with this code and left these streams.
+     * The job ended with this exit code and output.
      *
-     * @param tags those of the secrets with which it was started
+     * @param tags short hashes of the secrets with which it was started
      */
     record ActExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
 
@@ -23,22 +23,22 @@ sealed interface LaunchReply {
         }
     }
 
-    /** The launch was only to attach, and the act has not been started. */
+    /** The job does not exist, and was not started because one of its secrets is unavailable. */
     record ActAbsent() implements LaunchReply {}
 
-    /** The act was started, by this call or an earlier one, and its end was not seen. */
+    /** The job was started, by this call or an earlier one, and its end was not seen. */
     record ActLaunched() implements LaunchReply {}
 
-    /** The act exited with 0 and removed its own directory. */
+    /** The job exited with 0 and removed its own directory. */
     record ActRemovedItself() implements LaunchReply {}
 
-    /** The act was started earlier, but has left neither a process nor an exit code. */
+    /** The job was started earlier, but has left neither a process nor an exit code. */
     record Lost() implements LaunchReply {}
 
-    /** The act was not started, because the node could not store its state. */
+    /** The job was not started, because the node could not store its state. */
     record LaunchRefused(String why) implements LaunchReply {}
 
-    /** The script printed no status. The act may or may not have been started. */
+    /** The script printed no status. The job may or may not have been started. */
     record Silent() implements LaunchReply {}
 
     /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
@@ -57,7 +57,7 @@ sealed interface LaunchReply {
         List<String> tags = List.of();
         while (status.find()) {
             if (status.group(1).equals("tags")) {
-                // a file that a full disk left empty gives a tag that nobody knows
+                // a full disk may leave the tags file empty; that gives an unknown tag, so the output is withheld
                 tags = List.of(String.valueOf(status.group(2)).split(" "));
             } else if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
                 return ofLastStatus(status, out, err, tags);

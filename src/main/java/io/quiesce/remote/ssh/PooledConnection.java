@@ -23,7 +23,7 @@ final class PooledConnection {
         return connection.isRunning();
     }
 
-    /** Reserves a channel if fewer than {@code most} are in use. Release it with {@link #giveBack}. */
+    /** Reserves a channel if fewer than {@code max} are in use. Release it with {@link #giveBack}. */
     synchronized boolean take(int most) {
         if (retired || channels >= most) {
             return false;

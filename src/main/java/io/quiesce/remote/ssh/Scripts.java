@@ -21,12 +21,12 @@ import java.util.List;
  * <p>Scripts, command lines and ids travel in the environment, never in the arguments of a lasting process. So {@code
  * pgrep -f} and {@code pkill -f} in a command line do not find the shells that run it.
  *
- * <p>An act appends its output to files on its host. To protect the disk, a second shell checks these files once a
- * second. It truncates a file of more than 16 times the cap (16 MiB by default) to the cap. The act is not affected: no
+ * <p>A job appends its output to files on its host. To protect the disk, a second shell checks these files once a
+ * second. It truncates a file of more than 16 times the cap (16 MiB by default) to the cap. The job is not affected: no
  * pipe breaks, and no signal is sent.
  *
- * <p>A file can exceed the limit by one second's output. The limit does not apply to an act that switches its host off.
- * If the node has {@code flock}, the later output of a daemon that an act leaves behind is discarded.
+ * <p>A file can exceed the limit by one second's output. The limit does not apply to a job that switches its host off.
+ * If the node has {@code flock}, the later output of a daemon that a job leaves behind is discarded.
  */
 final class Scripts {
 
@@ -35,7 +35,7 @@ final class Scripts {
 
     private static final String BEGIN = "echo quiesce begins; echo quiesce begins >&2; ";
 
-    /** A launch that attaches to a running act polls this many times at 50 ms, and then every 200 ms. */
+    /** A launch that attaches to a running job polls this many times at 50 ms, and then every 200 ms. */
     private static final int QUICK_POLLS = 20;
 
     private static final String PATHS = "PATH=\"$PATH:/usr/sbin:/sbin:/usr/local/sbin\"; export PATH; ";
@@ -43,15 +43,16 @@ final class Scripts {
     /** Runs the script in {@code QUIESCE_SH}, and keeps that variable from the script's own programs. */
     private static final String RUN = "exec sh -c 'eval \"unset QUIESCE_SH; $QUIESCE_SH\"'";
 
-    /** Like {@link #RUN}, for a shell that lives exactly as long as its command runs. Its own pid tells it from its children. */
+    /**
+     * Like {@link #RUN}, for a shell that lives exactly as long as its command runs. It puts its pid in
+     * {@code QUIESCE_TOP}, which distinguishes it from its children.
+     */
     private static final String RUN_AS_TOP = "export QUIESCE_TOP=$$; " + RUN;
 
-    // Lists the processes of the commands in $p by the mark in their environment, which ps prints. The marks are split
-    // in
-    // two so that awk does not match itself. Descendants count too, because programs such as service clear their
-    // environment. Prints pid/session for each process, or unknown/ps if ps fails. A later search recognises a process
-    // by
-    // this pair even after its parent has exited.
+    // Lists the processes of the commands in $p by QUIESCE_COMMAND in their environment, which ps prints. The name is
+    // split in two so that awk does not match itself. Descendants count too, because programs such as service clear
+    // their environment. Prints pid/session for each process, or unknown/ps if ps fails. A later search recognises a
+    // process by this pair even after its parent has exited.
     private static final String FIND = oneLine(
             """
             { ps axeww -o pid=,ppid=,sid=,stat=,command= || echo unknown; } | IDS=$p awk -v r=" $r "
@@ -64,7 +65,7 @@ final class Scripts {
             for (q in u) { a = q; while (a + 0 > 1 && !(a in m) && !(a in f)) a = u[a]; if (a in m) print q "/" s[q] } }'
             """);
 
-    // Lists the ids that begin with $p and whose commands are still running, and fails if ps does. The leader of an act
+    // Lists the ids that begin with $p and whose commands are still running, and fails if ps does. The leader of a job
     // that an earlier version started has its directory among its arguments instead of QUIESCE_TOP.
     private static final String RUNNING = oneLine(
             """
@@ -75,7 +76,7 @@ final class Scripts {
             split(substr($0, i + 16), w); print w[1] }'
             """);
 
-    // Truncates oversized output files, once a second and once more at the end. The act appends, so it is neither
+    // Truncates oversized output files, once a second and once more at the end. The job appends, so it is neither
     // blocked nor signalled. The number of dropped bytes is stored first, or a truncated file could look complete.
     private static final String WATCH = oneLine(
             """
@@ -90,8 +91,8 @@ final class Scripts {
             fi; done; done
             """);
 
-    // A daemon may keep the act's output files open, and would fill the disk unseen once they are deleted. It holds the
-    // leader's locks on them for just as long. Until then, a background shell empties the deleted files.
+    // A daemon may keep the job's output files open, and would fill the disk unseen once they are deleted. The daemon
+    // also inherits the leader's locks on them. Until those are released, a background shell empties the deleted files.
     private static final String DISCARD = oneLine(
             """
             exec >> "$d/watch" 2>&1; closed() { flock -n 3 && flock -n 4; };
@@ -99,7 +100,8 @@ final class Scripts {
             until closed; do sleep 5 || break; [ -d "$d" ] || { : > /dev/fd/3; : > /dev/fd/4; }; done & fi; }
             """);
 
-    // Runs the act. A shutdown may kill a LAST_ACT before it exits, so HUP and TERM also remove its directory.
+    // The job's top shell, which runs the command and stores its exit code. A shutdown may kill a LAST_ACT before it
+    // exits, so HUP and TERM also remove its directory.
     private static final String LEADER = oneLine(
                     """
             set -- $QUIESCE_ARGS; line=$QUIESCE_LINE; unset QUIESCE_ARGS QUIESCE_LINE QUIESCE_LEADER;
@@ -126,7 +128,7 @@ final class Scripts {
             fi; done; [ -n "$x" ] || kill -URG $$) >&- 2>&- &
             """);
 
-    // Starts an act or attaches to it. An act that ends without writing its pid never ran, and is reported as lost. A
+    // Starts a job or attaches to it. A job that ends without writing its pid never ran, and is reported as lost. A
     // timer that has fired is not killed, because its pid may have been reused. Without $start it only attaches.
     private static final String LAUNCH = oneLine(
                     """
@@ -204,7 +206,10 @@ final class Scripts {
 
     private Scripts() {}
 
-    /** Builds the line for a read. It replaces the login shell, so that the top process carries the mark. */
+    /**
+     * Builds the line for a read-only command. It replaces the login shell, so that the top process has the command's
+     * id in its environment.
+     */
     static String read(Command command, boolean sudo) {
         return AnyShell.line(
                 export(CommandLine.MARK, command.id())
@@ -213,7 +218,10 @@ final class Scripts {
                 sudo);
     }
 
-    /** Starts an act unless its id ran before, and answers when it has ended or {@code patience} has passed. */
+    /**
+     * Builds a script that starts a job unless its id ran before, and replies when the job ends or after
+     * {@code timeout}.
+     */
     static String launch(Command command, Duration patience, int cap, boolean sudo, Collection<String> forgotten) {
         List<String> arguments = new ArrayList<>(List.of(
                 command.id(),
@@ -224,7 +232,7 @@ final class Scripts {
                 command.kind().name()));
         arguments.addAll(directories(forgotten));
         CommandSecrets secrets = command.secrets();
-        // the secrets are read before the rest of the input goes to a file, and the act inherits them
+        // the secrets are read before the rest of the input goes to a file, and the job inherits them
         String prologue = "%sstart=%s; tags=%s; "
                 .formatted(
                         secrets.receiver(),
@@ -242,12 +250,12 @@ final class Scripts {
         return AnyShell.line(script(STOP, exactly ? List.of(id, "exactly") : List.of(id)), sudo);
     }
 
-    /** Builds a script that removes the directories of these acts. */
+    /** Builds a script that removes the directories of these jobs. */
     static String remove(Collection<String> ids, boolean sudo) {
         return AnyShell.line(script(REMOVE, directories(ids)), sudo);
     }
 
-    /** Returns the directories of these acts on the node. */
+    /** Returns the directories of these jobs on the node. */
     private static List<String> directories(Collection<String> ids) {
         return ids.stream().map(id -> Command.JOB_FOLDER + id).toList();
     }

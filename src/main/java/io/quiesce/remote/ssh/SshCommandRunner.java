@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs commands over SSH.
  *
- * <p>A read is attached to its channel and is killed on the node at its deadline. An act runs detached, in its own
- * session, and keeps its state in {@code ~/.quiesce/<id>}. The launch that creates this directory starts the act, and
- * later launches attach to it. Connections are pooled; see {@link SshSettings}.
+ * <p>A read-only command is attached to its channel and is killed on the node at its deadline. A change runs as a
+ * detached job, in its own session, and keeps its state in {@code ~/.quiesce/<id>}. The launch that creates this
+ * directory starts the job, and later launches attach to it. Connections are pooled; see {@link SshSettings}.
  *
  * <p>The output of a host is never logged.
  */
@@ -46,7 +46,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private static final Pattern ID_PREFIX = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     // allows one second for TERM, half a second for KILL, and the rest for a busy node
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(12);
-    // how long an interrupted caller waits for the kill of its read, which then continues in the background
+    // how long an interrupted caller waits for its read-only command to be killed; the kill goes on in the background
     private static final Duration WAIT_FOR_KILL = Duration.ofMillis(1500);
     // how long close() waits for pending removals
     private static final Duration WAIT_FOR_REMOVALS = Duration.ofSeconds(5);
@@ -69,9 +69,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /**
-     * @param removed receives the ids of forgotten acts once their directories have been removed from the nodes
-     * @param mayAct checked just before an act is sent, with the connection already open. An engine that stalled for
-     *     long is presumed dead, and another engine may have started or finished the same act
+     * @param removed receives the ids of forgotten jobs once their directories have been removed from the nodes
+     * @param mayAct checked just before a change is sent, with the connection already open. An engine that stalled for
+     *     long is presumed dead, and another engine may have started or finished the same change
      */
     public SshCommandRunner(
             Inventory inventory, SshSettings settings, Consumer<Set<String>> removed, BooleanSupplier mayAct) {
@@ -97,7 +97,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     /**
      * Runs a command in the shell of a node.
      *
-     * @throws IllegalArgumentException if the command is for a power control and not for a shell
+     * @throws IllegalArgumentException if the command is for a BMC and not for a shell
      */
     @Override
     public CommandResult run(Target target, Command command) {
@@ -116,12 +116,13 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /**
-     * Runs a read on a host that is not a node, such as the gateway to the management controllers. The host key is
-     * checked as usual. Never uses sudo.
+     * Runs a read-only command on a host that is not a node, such as the gateway to the BMCs. The host key is checked
+     * as usual. Never uses sudo.
      *
      * @param host the address and the login user
      * @param like a node's access, which is used unless the host has its own
-     * @throws IllegalArgumentException if the command is not a read; an act's directory would never be removed there
+     * @throws IllegalArgumentException if the command is not a read-only command; a job's directory would never be
+     *     removed there
      */
     public CommandResult runOn(JumpHost host, SshAccess like, Command command) {
         if (command.kind() != Command.Kind.READ) {
@@ -159,7 +160,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     @Override
     public void forget(Target target, String id) {
         requireId("what to forget", id);
-        // if the node has left the inventory, the act's directory stays on it
+        // if the node has left the inventory, the job's directory stays on it
         nodes.apply(target)
                 .ifPresent(node ->
                         forgotten.add(Endpoint.of(target, node), id, node.ssh().sudo()));
@@ -229,7 +230,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Launches an act, or attaches to one launched earlier. An act that misses its deadline goes on. */
+    /** Launches a job, or attaches to one launched earlier. A job that misses its deadline goes on. */
     private CommandResult act(Endpoint endpoint, boolean sudo, Command command) {
         ForgottenActs.Batch batch;
         try {
@@ -266,7 +267,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         return launch.result(status, reply);
     }
 
-    /** Runs a read, and kills it if it misses its deadline. */
+    /** Runs a read-only command, and kills it if it misses its deadline. */
     private CommandResult read(Endpoint endpoint, boolean sudo, Command command) {
         ExecRequest request = new ExecRequest(
                 Scripts.read(command, sudo),
@@ -297,7 +298,10 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Kills a read and returns how many processes remain, or -1 if unknown. The interrupt flag must be clear. */
+    /**
+     * Kills a read-only command and returns how many processes remain, or -1 if unknown. The interrupt flag must be
+     * clear.
+     */
     private int kill(Endpoint endpoint, String id, boolean sudo) {
         CommandResult result = runScript(endpoint, Scripts.stop(id, true, sudo), STOP_DEADLINE);
         if (!(result instanceof Exited exited && exited.ok())) {
@@ -326,7 +330,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /**
-     * Begins to remove the directories of forgotten acts, and does not wait for the nodes. The runner also does this by
+     * Begins to remove the directories of forgotten jobs, and does not wait for the nodes. The runner also does this by
      * itself, at least every ten seconds.
      */
     public void removeWhatIsDue() {
@@ -364,7 +368,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Reports removed acts. Ignores a listener that fails to record them, because a second removal is harmless. */
+    /** Reports removed jobs. Ignores a listener that fails to record them, because a second removal is harmless. */
     private void reportRemoved(Set<String> ids) {
         try {
             removed.accept(ids);

@@ -26,7 +26,7 @@ public record SshSettings(
         Duration keepAliveInterval,
         int keepAliveCount) {
 
-    /** The maximum number of bytes kept of each stream of an act. */
+    /** The maximum number of bytes kept of each stream of a job. */
     static final int ACT_OUTPUT_CAP_BYTES = 1 << 20;
 
     /** How many commands share one connection. A server's own limit is 10 by default. */
@@ -65,7 +65,9 @@ public record SshSettings(
             return connect.plus(banner).plus(keyExchange).plus(login);
         }
 
-        /** A command that finds the open connection dead opens another, and may meet silence there too. */
+        /**
+         * The longest wait for a silent server: first on the pooled connection, then in one phase of opening a new one.
+         */
         Duration longestSilence() {
             return reply.plus(Collections.max(List.of(banner, keyExchange, login)));
         }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Creates low-latency sockets: no Nagle's algorithm, and no delayed acknowledgements while a session is set up.
  *
  * <p>Each of the two would add about 45 ms per login and per command, fifteen times the cost of the command itself.
- * Source: the field notes on SSH, "where the time goes".
  */
 final class TunedSockets extends SocketFactory {
 
@@ -69,7 +68,7 @@ final class TunedSockets extends SocketFactory {
 
         /**
          * Discards unsent data if the peer is silent. Otherwise the kernel would keep retransmitting for minutes. A
-         * launch could then arrive after its act was restarted or stopped.
+         * launch could then arrive after its job was restarted or stopped.
          */
         @Override
         public synchronized void close() throws IOException {

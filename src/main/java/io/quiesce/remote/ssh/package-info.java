@@ -1,5 +1,6 @@
 /**
- * Runs commands on hosts over SSH: sessions, host keys, reads attached to their connection, and detached acts.
+ * Runs commands on hosts over SSH: sessions, host keys, read-only commands attached to their connection, and detached
+ * jobs.
  *
  * <p>It must not know Camunda, the
  * database or the web. Only {@code app.start} may know this package: other callers could send a command without a line in
@@ -10,8 +11,8 @@
  *       process of a command, even one that called {@code setsid}.
  *   <li>A process group would lose such a child, and a closed connection ends no process. Control groups need root,
  *       and hosts with upstart do not use them.
- *   <li>A read on a silent host can end some 20 s after its deadline. The runner first opens a new connection, to end
- *       the command there.
+ *   <li>A read-only command on a silent host can end some 20 s after its deadline. The runner first opens a new
+ *       connection, to end the command there.
  * </ul>
  */
 @NullMarked

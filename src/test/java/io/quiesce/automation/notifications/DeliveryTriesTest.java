@@ -49,7 +49,7 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Sends queued notices to servers on loopback that refuse, defer or stand in between. */
+/** Sends queued notifications to servers on loopback that refuse, defer or stand in between. */
 class DeliveryTriesTest {
 
     private static final Instant NOW = Notices.THREE.plusSeconds(60);

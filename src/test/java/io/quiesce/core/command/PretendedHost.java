@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A directory that stands for a host: commands run in a real shell whose PATH holds the host's pretended programs and
+ * A directory that stands for a host: commands run in a real shell whose PATH holds the host's simulated programs and
  * wrappers of harmless real ones, and nothing else. {@code cat} reads below the directory.
  */
 public final class PretendedHost implements CommandRunner {

@@ -40,7 +40,7 @@ class ProgramsTest {
         assertThat(Programs.of(line)).containsExactly("rbd");
     }
 
-    /** The survey would report such a word as a missing program. */
+    /** The pre-flight checks would report such a word as a missing program. */
     @ParameterizedTest
     @ValueSource(strings = {"A= \"$B\" ls", "A=\"$(grep \"a b\" c)\"", "PATH=\"/opt/bin:$PATH\" own"})
     void areNotGuessedAfterAnAssignment(String line) {

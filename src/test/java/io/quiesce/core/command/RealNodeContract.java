@@ -41,7 +41,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     /** Cuts every connection to {@link #node}. The node keeps running. */
     protected abstract void cutLines() throws Exception;
 
-    /** The names in the directory where {@link #node} keeps acts. */
+    /** The names in the directory where {@link #node} keeps jobs. */
     protected abstract List<String> kept() throws Exception;
 
     @Test
@@ -232,7 +232,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         return "yes 0123456789abcde | head -c " + HUNDRED_MB;
     }
 
-    /** Returns the size of the file in which {@link #node} keeps an act's output. */
+    /** Returns the size of the file in which {@link #node} keeps a job's output. */
     private int keptOfOutput(String id) {
         return Integer.parseInt(
                 ((Exited) read("wc -c < .quiesce/" + id + "/out")).out().text().strip());

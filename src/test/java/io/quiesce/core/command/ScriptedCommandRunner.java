@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
  *         .when("ovs-m1", "service nginx status").exits(3, "", "not running");
  * }</pre>
  *
- * <p>The rule added last that matches a line answers; a line that no rule matches is an error of the test. An act whose
- * id ran before is answered from memory, as a real node does. The probe that precedes each change gets an empty answer
- * and is not recorded, until a rule for {@code uname -n} exists.
+ * <p>The rule added last that matches a line answers; a line that no rule matches is an error of the test. A change
+ * whose id ran before is answered from memory, as a real node does. The probe that precedes each change gets an empty
+ * answer and is not recorded, until a rule for {@code uname -n} exists.
  */
 public final class ScriptedCommandRunner implements CommandRunner {
 
@@ -102,7 +102,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
             return answers(new ConnectionLost("scripted: the line was cut", Output.EMPTY, Output.EMPTY));
         }
 
-        /** Times out. A read leaves no process behind; for an act that is unknown. */
+        /** Times out. A read-only command leaves no process behind; for a change that is unknown. */
         public ScriptedCommandRunner hangs() {
             return by((target, command) -> new TimedOut(
                     command.deadline(), Output.EMPTY, Output.EMPTY, command.kind() == Command.Kind.READ ? 0 : -1));
@@ -179,7 +179,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
         return result;
     }
 
-    /** An act runs for as long as its rule lets it time out, unless it was stopped. */
+    /** A change runs for as long as its rule lets it time out, unless it was stopped. */
     private CommandResult stillRuns(Target target, String quotedId) {
         String id = quotedId.replace("'", "");
         boolean isStopped =
@@ -212,7 +212,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
         return new Exited(0, Output.of(leftAfterStop + "\n"), Output.EMPTY);
     }
 
-    /** Everything that was sent, in order; an act that had ended before is not sent again. */
+    /** Everything that was sent, in order; a change that had ended before is not sent again. */
     public synchronized List<Asked> asked() {
         return List.copyOf(asked);
     }

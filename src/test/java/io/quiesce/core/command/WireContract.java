@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * The guarantees of a runner for each network fault in each phase of a command. The result is "not started" while the
- * command cannot have been sent, "unknown" afterwards, and never half an answer. Once the wire is mended, the runner
+ * command cannot have been sent, "unknown" afterwards, and never half an answer. Once the wire is fixed, the runner
  * works normally again.
  *
  * <p>Each case has its own node, all on one server. The cases run in parallel, because most of them wait.

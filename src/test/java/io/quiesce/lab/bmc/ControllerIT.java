@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the lab's management controllers as an ordinary client, with the access data from the inventory. */
+/** Tests the lab's BMCs as an ordinary client, with the access data from the inventory. */
 @Tag(Part.LAB)
 class ControllerIT {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the answers of a management controller without a network. */
+/** Tests the answers of a BMC without a network. */
 class ControllerTest {
 
     private static final String SYSTEM = "/redfish/v1/Systems/1";

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine that has the power state it is given, and writes down what was done to it. */
+/** A host that has the power state it is given, and writes down what was done to it. */
 final class PretendedMachine implements ControlledMachine {
 
     final List<String> done = new ArrayList<>();

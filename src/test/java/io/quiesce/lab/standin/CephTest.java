@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pretended Ceph answers like the real one. Its state depends on the daemons that run on its hosts. */
+/** The simulated Ceph answers like the real one. Its state depends on the daemons that run on its hosts. */
 @Tag(Part.LAB)
 class CephTest {
 

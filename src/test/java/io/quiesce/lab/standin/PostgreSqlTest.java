@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pretended PostgreSQL answers like the real one. Its state depends on the services that run on its hosts. */
+/** The simulated PostgreSQL answers like the real one. Its state depends on the services that run on its hosts. */
 @Tag(Part.LAB)
 class PostgreSqlTest {
 

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A cluster that the stand-ins pretend, seeded into a directory; its nodes' commands run as the lab runs them, without SSH. */
+/**
+ * A cluster that the stand-ins simulate, seeded into a directory; its nodes' commands run as the lab runs them, without
+ * SSH.
+ */
 final class PretendedCluster {
 
     static final String APPENDED = "PATH=\"$PATH:/usr/sbin:/sbin:/usr/local/sbin\"; export PATH; ";

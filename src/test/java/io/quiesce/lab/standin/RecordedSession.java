@@ -18,9 +18,9 @@ final class RecordedSession {
     private RecordedSession() {}
 
     /**
-     * Replays the commands on a pretended cluster and asserts the same answers.
+     * Replays the commands on a simulated cluster and asserts the same answers.
      *
-     * @param hosts the pretended host that plays each real one
+     * @param hosts the simulated host that plays each real one
      * @return the number of commands
      */
     static int repeat(PretendedCluster lab, String resource, Map<String, String> hosts) {

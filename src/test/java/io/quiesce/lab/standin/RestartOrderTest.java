@@ -133,7 +133,7 @@ class RestartOrderTest {
                         .as(master)
                         .isZero();
             }
-            // no machine was started by hand, and those marked for autostart could not start
+            // no VM was started by hand, and those marked for autostart could not start
             assertThat(lab.output("ovs-m1", "virsh list --name")).isBlank();
         }
     }

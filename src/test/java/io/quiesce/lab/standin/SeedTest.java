@@ -95,7 +95,7 @@ class SeedTest {
                 .containsExactly("vb-1", "vb-2");
     }
 
-    /** The lab's Controller shows the same UUID in the byte order of RFC 4122. */
+    /** The lab's BMC shows the same UUID in the byte order of RFC 4122. */
     @Test
     void aNodeShowsTheUuidOfItsControllerInTheOrderOfItsBoard() throws IOException {
         PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));

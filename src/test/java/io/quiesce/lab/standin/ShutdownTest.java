@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pretended shutdown records, once, when the node will go down. */
+/** The simulated shutdown records, once, when the node will go down. */
 @Tag(Part.LAB)
 class ShutdownTest {
 

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.yaml.snakeyaml.Yaml;
 
-/** A client for a node's management controller that uses only the data from the lab's inventory. */
+/** A client for a node's BMC that uses only the data from the lab's inventory. */
 public final class RedfishClient {
 
     public static final String SYSTEM = "/redfish/v1/Systems/1";

@@ -32,8 +32,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
- * Measures the cost of recording a flush for several cluster sizes. No host or lab takes part, so the figures cover
- * Quiesce alone. Compare only figures of one run, because other programs affect the times.
+ * Measures the cost of recording a flush for several cluster sizes. No host or lab takes part, so the metrics cover
+ * Quiesce alone. Compare only metrics of one run, because other programs affect the times.
  */
 class ClusterSizeBench {
 

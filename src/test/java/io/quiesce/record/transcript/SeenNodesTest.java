@@ -73,7 +73,7 @@ class SeenNodesTest {
         assertThat(presence()).containsExactly(NodePresence.UP);
     }
 
-    /** A machine that has lost its power may come back with a clock that is behind. */
+    /** A host that has lost its power may come back with a clock that is behind. */
     @Test
     void aNodeThatAnswersIsNoLongerShutDownEvenIfTheClockWasSetBack() {
         SeenNodes earlier = new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T05:00:00Z"), ZoneOffset.UTC));

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** No request to a power control, and no failure of one, exposes a password or a token. */
+/** No request to a BMC, and no failure of one, exposes a password or a token. */
 class NoSecretTest {
 
     private static final Duration PLENTY = Duration.ofSeconds(20);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** One node of one cluster, with this power control or none. */
+/** One node of one cluster, with this BMC or none. */
 final class Nodes {
 
     static final Target N1 = new Target("ovs", "n1");

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
- * A Redfish controller on loopback, with one handler for each path. It accepts {@code admin} with the password {@code
- * s3cret}, by Basic authentication or a session.
+ * A Redfish BMC on loopback, with one handler for each path. It accepts {@code admin} with the password {@code s3cret},
+ * by Basic authentication or a session.
  */
 final class PretendedController implements AutoCloseable {
 

@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * A program that answers as {@code ipmitool} did (outputs/ipmi-*), for a controller whose password is {@code s3cret}. It
- * keeps what it was given: its arguments, and its environment.
+ * A program that answers as {@code ipmitool} did (outputs/ipmi-*), for a BMC whose password is {@code s3cret}. It keeps
+ * what it was given: its arguments, and its environment.
  */
 public final class PretendedIpmitool {
 

@@ -307,7 +307,7 @@ class RedfishSwitchTest {
         assertThat(controller.sessions).as("the session is closed all the same").isEmpty();
     }
 
-    /** A controller allows only a few sessions at a time. */
+    /** A BMC allows only a few sessions at a time. */
     @Nested
     class Sessions {
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reaches a node's controller through the {@code ipmitool} of a management host, over a real SSH server. */
+/** Reaches a node's BMC through the {@code ipmitool} of a management host, over a real SSH server. */
 class IpmiOnManagementHostIT {
 
     private static final Target N1 = new Target("ovs", "n1");

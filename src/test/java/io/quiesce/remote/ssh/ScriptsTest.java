@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the launch script in a real shell when something on the node goes wrong. */
 class ScriptsTest {
 
-    /** Outlasts the expected waits. A script that wrongly waits for this act reports that it has ended. */
+    /** Outlasts the expected waits. A script that wrongly waits for this job reports that it has ended. */
     private static final String LONG = "command -p sleep 3";
 
     /** Fills the buffer of a pipe. */
@@ -51,7 +51,7 @@ class ScriptsTest {
         program("sleep", "kill $$");
 
         assertThat(output(start(launch(LONG, Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce running\n");
-        // the act has only just begun, and would create files while JUnit removes the home directory
+        // the job has only just begun, and would create files while JUnit removes the home directory
         await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(home.resolve(".quiesce/one/rc")));
     }
 

@@ -377,7 +377,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
             Command next = Command.act(newId(), "true", PATIENT);
             another.run(NODE, first);
             another.forget(NODE, first.id());
-            // the act is run again before its removal, so its files must stay
+            // the job is run again before its removal, so its files must stay
             another.run(NODE, first);
             assertThat(told).isEmpty();
             another.forget(NODE, first.id());

@@ -9,7 +9,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
-/** The stored state of controllers in a database of its own, together with the leases and the transcript. */
+/** The stored state of BMCs in a database of its own, together with the cluster locks and the transcript. */
 public final class ControllersInMemory {
 
     private final DataSource database;
@@ -59,7 +59,7 @@ public final class ControllersInMemory {
         return new MachineLocks(jdbc, new DataSourceTransactionManager(database), leases(), transcript);
     }
 
-    /** Gives a run the lease on this cluster. */
+    /** Gives a run the lock on this cluster. */
     public void hold(String cluster) {
         jdbc.sql("insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)"
                         + " values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")

@@ -271,7 +271,7 @@ class DeletionIT extends EngineWithToldSteps {
 
     private Outcome endWhileTheOtherHangs(Hang other) {
         other.awaitBegun(1);
-        // otherwise the run may end before the test has taken its lease
+        // otherwise the run may end before the test has taken its cluster lock
         await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isPresent());
         return Outcome.done();
     }

@@ -23,7 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.TransientDataAccessResourceException;
 
-/** Any fault that keeps a step from ending is visible and can be mended. No run is lost. */
+/** Any fault that keeps a step from ending is visible and can be fixed. No run is lost. */
 @InEngine
 @ExtendWith(OutputCapture.class)
 class StuckWorkIT extends EngineWithToldSteps {

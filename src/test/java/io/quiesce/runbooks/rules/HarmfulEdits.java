@@ -222,7 +222,7 @@ public final class HarmfulEdits {
     private static void behindTheAct(Sketch sketch, Element approval) {
         Element gateway = sketch.next(approval).orElseThrow();
         Element first = approved(sketch, gateway);
-        // these two steps only read, and are no acts
+        // these two steps are read-only
         Element act = kind(first).equals("renewOldPlan") ? sketch.next(first).orElseThrow() : first;
         if (kind(act).equals("askIfRebootIsDue")) {
             act = branch(sketch, sketch.next(act).orElseThrow(), "rebootIsDue");

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Each harmful edit of a shipped diagram is refused at the deployment, or an act stops it by itself. */
+/** Each harmful edit of a shipped diagram is refused at the deployment, or by the step that would make the change. */
 class HarmfulEditsTest {
 
     private static final String ONLY_TOLD =

@@ -89,7 +89,7 @@ class SmallDiagramsTest {
                 .containsExactly("x");
     }
 
-    // ---- the lease
+    // ---- the cluster lock
 
     @Test
     void aBranchBesideTheLeaseIsAWayAroundIt() {

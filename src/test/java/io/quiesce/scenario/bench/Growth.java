@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The same figures at the usual size and at a much larger one, in one run of a benchmark. Other programs change both, so
- * only their ratio counts.
+ * The same metrics at the usual size and at a much larger one, in one run of a benchmark. Other programs change both,
+ * so only their ratio counts.
  */
 public record Growth(Map<String, Double> usual, Map<String, Double> larger) {
 

@@ -26,9 +26,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * Measures health checks of seven distant nodes, with 20 ms added to each round trip. The first check runs in a fresh
  * process and opens the sessions. The second reuses them.
  *
- * <p>The whole is the run's duration in the engine's history, including the lease, both looks and the vPool probes. It
- * excludes the deliberate pause between the looks, which lets queues grow. At most 2 s of the longest gap between
- * commands are subtracted, so a late look still counts.
+ * <p>The whole is the run's duration in the engine's history, including the cluster lock, both samples and the vPool
+ * probes. It excludes the deliberate pause between the samples, which lets queues grow. At most 2 s of the longest gap
+ * between commands are subtracted, so a late sample still counts.
  *
  * <p>A node's time is the time in which it had at least one open command, including opening the session. The lab's
  * nodes share this machine's processors and slow each other down, which affects both sides of the ratio. For

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param values the values of the start form, except the cluster
  * @param answers the successive decisions by task, of which the last repeats; an unlisted task fails the journey
  * @param end the id of the expected end event
- * @param prepare prepares the hosts, and mends the faults of an earlier journey
+ * @param prepare prepares the hosts, and fixes the faults of an earlier journey
  * @param meanwhile changes the hosts during the run; it is called repeatedly and must check when to act
  */
 public record Journey(
@@ -201,7 +201,7 @@ public record Journey(
             SYSTEMD,
             Map.of(),
             approvalAnd(
-                    // mended only afterwards: a broker that starts by itself needs no force any more
+                    // fixed only afterwards: a broker that starts by itself needs no force any more
                     "Task_DecideRabbitMq",
                             List.of(answer("force_boot"), answer("retry", hosts -> brokers(hosts, hosts::mend))),
                     "Task_ConfirmForce", one("confirm"),

@@ -114,7 +114,7 @@ class ResumeIT {
         return run;
     }
 
-    /** Asserts that each act in flight at the kill was answered later, under its id and with its full output. */
+    /** Asserts that each change in flight at the kill was answered later, under its id and with its full output. */
     private void assertReattached(List<String> cut) {
         for (String id : cut) {
             List<Map<String, Object>> answers = Forked.jdbc(directory)

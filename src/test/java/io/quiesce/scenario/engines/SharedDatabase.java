@@ -123,7 +123,7 @@ public final class SharedDatabase implements AutoCloseable {
                 .orElse("");
     }
 
-    /** How many acts this step has sent. */
+    /** How many changes this step has sent. */
     long sentBy(String step) {
         return jdbc.sql("select count(*) from command where step = ? and kind = 'act'")
                 .param(step)

@@ -26,7 +26,7 @@ class StartBench {
     @TempDir
     Path scratch;
 
-    /** By figure, and then by checkout. */
+    /** By metric, and then by checkout. */
     private final Map<String, Map<Path, List<Double>>> figures = new LinkedHashMap<>();
 
     @Test

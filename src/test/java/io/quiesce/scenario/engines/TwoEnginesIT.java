@@ -226,7 +226,7 @@ class TwoEnginesIT {
 
     @Test
     void anAbortOnOneEngineStopsTheWorkOfTheOther() {
-        // keeps a command of the survey open until the abort
+        // keeps a command of the pre-flight checks open until the abort
         shared.hosts().fault("ovs-m1", "slow", Map.of("delay", 120_000));
         Run run = SharedDatabase.start(east, SHUTDOWN);
         String busy = shared.awaitOwner("Task_SurveyEnvironment");
@@ -259,7 +259,7 @@ class TwoEnginesIT {
         assertThat(new Desk(east, "operator").get("/runs").status()).isEqualTo(200);
     }
 
-    /** Freezes the engine that runs this step, after the step has sent an act. Returns the engine's name. */
+    /** Freezes the engine that runs this step, after the step has sent a change. Returns the engine's name. */
     private String freezeAt(String step) {
         return await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)

@@ -138,10 +138,10 @@ class AbortOnHostsIT extends ScenarioIT {
                         .toList());
     }
 
-    /** A node that accepts commands and never answers delays no other node. Its open act stays on record. */
+    /** A node that accepts commands and never answers delays no other node. Its open change stays on record. */
     @Test
     void anActOnASilentNodeKeepsTheClusterForAnAdministrator() {
-        // retries lose their connection too, so the outcome of the act stays unknown
+        // retries lose their connection too, so the outcome of the change stays unknown
         hosts.fault("ovs-e1", "drops-line", Map.of("match", "v shutdown", "when", "during", "count", 100));
         Run run = startAndApprove();
         await().atMost(Duration.ofSeconds(40)).until(() -> commandCount(run, "ovs-e1", "act", "connection lost") > 0);

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Deleting a run past its point of no return kills none of its commands and keeps its lease. */
+/** Deleting a run past its point of no return kills none of its commands and keeps its cluster lock. */
 @Tag(Part.LAB)
 class EffectUnknownIT extends VxScenarioIT {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Scenarios on the clusters of VxVM that the lab pretends. */
+/** Scenarios on the clusters of VxVM that the lab simulates. */
 public abstract class VxScenarioIT extends ScenarioIT {
 
     public static final String LEAVE = "vxvm-clean-leave";

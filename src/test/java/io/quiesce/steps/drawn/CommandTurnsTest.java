@@ -181,7 +181,7 @@ class CommandTurnsTest {
         assertThat(next(stop).failure()).isEmpty();
     }
 
-    /** Otherwise the check would refuse a node that is already going down, and the run would not await the act. */
+    /** Otherwise the check would refuse a node that is already going down, and the run would not await the change. */
     @Test
     void anActThatMayHaveBegunIsFollowedWhileAnotherNodeIsLeftAlone() {
         nodes.when("go").prints("");

@@ -72,7 +72,7 @@ class RunCommandIT {
 
     private final List<String> started = new ArrayList<>();
 
-    /** The run's start settings, as the lease stores them. */
+    /** The run's start settings, as the cluster lock stores them. */
     private Map<String, String> settings = Map.of();
 
     @AfterEach

@@ -40,7 +40,7 @@ class OwnControllersTest {
     private static final Target E1 = new Target(CLUSTER, "e1");
     private static final List<String> NODES = List.of("m1", "m2", "e1");
 
-    /** Simulates the machines: which are up, which one each controller belongs to, and the UUIDs they show. */
+    /** Simulates the machines: which are up, which one each BMC belongs to, and the UUIDs they show. */
     private static final class Rack implements CommandRunner {
         private final Map<String, Boolean> serves = new HashMap<>();
         private final Map<String, Boolean> hangs = new HashMap<>();

@@ -21,7 +21,7 @@ class OwnershipTest {
 
     private static final List<String> NODES = List.of("m1", "m2", "m3", "e1", "e2", "b1");
 
-    /** One node, its controller, and what is known of both. */
+    /** One node, its BMC, and what is known of both. */
     private static final class Pair {
         private final String node;
         private String machine;
@@ -32,7 +32,7 @@ class OwnershipTest {
         private Optional<SystemUuid> shown;
         private boolean changed;
 
-        /** A node with its own controller. Both show the same UUID. */
+        /** A node with its own BMC. Both show the same UUID. */
         Pair(String node) {
             this.node = node;
             this.machine = node + ":22";
@@ -137,7 +137,7 @@ class OwnershipTest {
         assertThat(pairs).isEqualTo(30);
     }
 
-    /** Two controllers are swapped, neither shows a UUID, and one of the two nodes is off. */
+    /** Two BMCs are swapped, neither shows a UUID, and one of the two nodes is off. */
     @Test
     void everyPairOfExchangedControllersWithoutUuidsContradictsItself() {
         for (String one : NODES) {
@@ -177,7 +177,7 @@ class OwnershipTest {
 
     @Test
     void anotherUuidIsNoProofAndNoContradiction() {
-        // over IPMI, many boards show the UUID of the controller itself
+        // over IPMI, many boards show the UUID of the BMC itself
         assertThat(of(new Pair("m1").shows(uuid("the controller")))).isEqualTo(new Unproved());
         assertThat(of(new Pair("m1").shows(uuid("the controller")).changedWithIt()))
                 .isEqualTo(new Own());

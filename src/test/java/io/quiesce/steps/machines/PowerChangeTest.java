@@ -31,7 +31,7 @@ class PowerChangeTest {
         return new Target("ovs", "n" + number);
     }
 
-    /** @param controllers for each node, the index of the machine whose controller the inventory gives it */
+    /** @param controllers for each node, the index of the machine whose BMC the inventory gives it */
     private static Map<String, ObservedPower> look(List<Machine> machines, List<Integer> controllers) {
         List<ControlledNode> nodes = new ArrayList<>();
         for (int i = 0; i < machines.size(); i++) {

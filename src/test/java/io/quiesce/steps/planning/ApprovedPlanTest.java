@@ -40,7 +40,7 @@ class ApprovedPlanTest {
     private final PlanCheck check =
             PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> this.planHash, (run, given) -> this.drawn);
 
-    /** The acts that the diagram itself defines. */
+    /** The actions that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
 
     /** Stands for the run's process variable. */

@@ -58,7 +58,7 @@ public final class DrawnRuns implements AutoCloseable {
         this.leases = beans.getBean(Leases.class);
         this.plans = beans.getBean(Plans.class);
         this.told = beans.getBean(ToldSteps.class);
-        // the survey's scripts get no answer, which is only a note when nodes may be off
+        // the pre-flight scripts get no answer, which is only a note when nodes may be off
         List.of("p1", "p2").forEach(node -> nodes.when(node, ".*\n.*").isNotStarted(Reason.BROKEN));
         nodes.when(PREFIX + ".*").prints("");
     }

@@ -48,7 +48,7 @@ public final class PlanFixtures {
 
     private PlanFixtures() {}
 
-    /** A survey that only names the type of its plan. Its bean would be called {@code look}. */
+    /** A pre-flight step that only names the type of its plan. The tests register it as {@code look}. */
     public record Look(Class<? extends Surveyed> plan) implements PlanSurvey {
         @Override
         public Outcome run(StepContext context) {

@@ -67,12 +67,12 @@ class RenewOldPlanTest {
             ServicesForSteps.of(
                     TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
 
-    /** The acts that the diagram itself defines. */
+    /** The actions that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
 
     private RenewOldPlan step;
 
-    /** A fake survey with settable answers, which counts its calls. */
+    /** A fake pre-flight step with settable answers, which counts its calls. */
     private final class Look implements PlanSurvey {
         private String machine = "web";
         private String id = "id-1";
@@ -222,7 +222,7 @@ class RenewOldPlanTest {
                 .contains("will be done too", "Tell: tell all");
     }
 
-    /** The engine died after its survey had replaced the plan, but before the step ended. */
+    /** The engine died after the pre-flight checks had replaced the plan, but before the step ended. */
     @Test
     void comparesWithTheSamePlanAfterTheEngineWasKilled() {
         later(20);

@@ -119,7 +119,7 @@ class HostStepsTest {
         assertThat(shutdowns("p2")).isEmpty();
     }
 
-    /** Only some surveys check whether Quiesce runs on a node. */
+    /** Only some pre-flight steps check whether Quiesce runs on a node. */
     @Test
     void theMachineOfQuiesceItselfIsNeverAskedToGoOff() throws IOException {
         Files.writeString(folder.resolve("machine-id"), "4712\n");

@@ -64,7 +64,7 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
         start(RESTART).findings().assertHas(RestartCode.RESTORED_BEFORE, ANY + "a restart of operator" + ANY);
     }
 
-    /** The environment never went off. Without this its machines would stay off, and no page would name them. */
+    /** The environment never went off. Without this its VMs would stay off, and no page would name them. */
     @Test
     void theMachinesOfAShutdownThatWasAbortedInTheFlushComeBackUnlessTheyRun() {
         hosts.fault("ovs-m2", Fault.FROZEN_FLUSH);

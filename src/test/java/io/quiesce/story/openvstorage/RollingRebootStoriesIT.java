@@ -54,7 +54,9 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
                         "Task_SurveyServerReboot", "Task_SurveyServerReboot", "Task_RebootHosts", "End_NodeIsBack"));
     }
 
-    /** Returns the step of each survey and snapshot. Only these list the guests of a node that takes no turn. */
+    /**
+     * Returns the step of each pre-flight check and snapshot. Only these list the guests of a node that takes no turn.
+     */
     private List<String> surveysOfBystander(ChildRun child) {
         return jdbc.sql(
                         "select step from command where root_id = ? and node = 'ovs-m1' and line like '%virsh%' order by no")

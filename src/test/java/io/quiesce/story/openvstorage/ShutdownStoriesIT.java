@@ -298,7 +298,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.changes("snapshot")).filteredOn("ovs-e1"::equals).hasSize(2);
     }
 
-    /** Without libvirt, the run cannot see a newly started machine. A shutdown of its node would cut its power. */
+    /** Without libvirt, the run cannot see a newly started VM. A shutdown of its node would cut its power. */
     @Test
     void extraNodesStayOnIfLibvirtDiesDuringTheFlushAndAPersonSkips() {
         StoryRun run = heldInTheFlush();

@@ -30,16 +30,16 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Wire implements AutoCloseable {
 
-    /** A fault. It also affects new connections until the wire is mended. */
+    /** A fault. It also affects new connections until the wire is fixed. */
     public enum Trouble {
         NONE,
         /** Both sides are reset at once. */
         CUT,
         /** Only the near side is reset. The connection stays open on the far side. */
         TORN,
-        /** No data passes, and neither side gets an error. The data arrives when the wire is mended. */
+        /** No data passes, and neither side gets an error. The data arrives when the wire is fixed. */
         SILENT,
-        /** Like {@link #SILENT}, but the connection loses its data, even after the wire is mended. */
+        /** Like {@link #SILENT}, but the connection loses its data, even after the wire is fixed. */
         BLACK_HOLE,
         /** Like {@link #BLACK_HOLE}, but the wire also stops reading, so a large write blocks. */
         DEAF,

@@ -159,7 +159,9 @@ class StuckRunIT extends WithPages {
         assertThat(notes(run)).contains("The run was deleted by adam: wrong cluster");
     }
 
-    /** Starts a run that holds its lease and hangs in a step. Its record is corrupt, so its clean-up will fail. */
+    /**
+     * Starts a run that holds its cluster lock and hangs in a step. Its record is corrupt, so its clean-up will fail.
+     */
     private String held(String script) {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(script, hang);

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One question that was printed, and can now be put to the person. No answer has a default. */
+/** Prints one question of a run, and prompts the user for the answer. The decision has no default. */
 final class Dialogue {
 
-    /** Stands for the decision if a question has no choices. */
+    /** What the user types to complete a question that has no choices. */
     static final String DONE = "done";
 
     private final Console console;

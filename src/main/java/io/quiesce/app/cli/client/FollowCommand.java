@@ -32,7 +32,7 @@ public final class FollowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Server server = options.open(console);
-        // not repeated: a wrong address or id is reported at once
+        // no retry here, so that a wrong address or id is reported at once
         RunEntry run = server.run(runId).run();
         console.line(Text.bold(run.runbookName() + ", " + run.cluster()));
         return new Follower(console, server, run.id()).follow(noWait);

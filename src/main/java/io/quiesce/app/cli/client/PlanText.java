@@ -59,7 +59,7 @@ final class PlanText {
         }
     }
 
-    /** Equal findings about several things are one row. */
+    /** Merges findings with the same severity and text into one row that lists their subjects. */
     private static List<Plan.Finding> joined(List<Plan.Finding> findings) {
         Map<List<String>, Plan.Finding> rows = new LinkedHashMap<>();
         findings.forEach(finding -> rows.merge(
@@ -91,7 +91,10 @@ final class PlanText {
         };
     }
 
-    /** The sentence of a check that is not OK is a finding already. */
+    /**
+     * Prints the details of checks that are not OK, whose sentences are already among the findings, and names those
+     * that passed.
+     */
     private void checks(List<Check> checks) {
         checks.stream().filter(check -> !check.status().equals("ok")).forEach(this::printDetails);
         String passed = checks.stream()

@@ -14,7 +14,7 @@ final class RequestFailed extends RuntimeException implements Exit.Reason {
 
     /** @param status the HTTP status, or {@link #NO_ANSWER} */
     RequestFailed(int status, String message) {
-        // it may quote somebody's reason
+        // the message may quote a user's text, whose further lines must not pass for Quiesce's own output
         super(FurtherLines.marked(message));
         this.status = status;
     }

@@ -94,7 +94,7 @@ final class Server {
         return post(Routes.RUNS, request, RunEntry.class);
     }
 
-    /** Also takes the eight characters that a page prints. */
+    /** Expands the eight-character run id that the pages show. Returns any other id as it is. */
     String fullId(String runId) {
         return runId.length() == 8 ? run(runId).run().id() : runId;
     }
@@ -107,7 +107,7 @@ final class Server {
         return get(path(Routes.PLAN, runId), Plan.class);
     }
 
-    /** As a tree, so that the fields of a newer server are kept. */
+    /** Returns raw JSON, so that the fields of a newer server are kept. */
     JsonNode supportBundle(String runId, boolean ownCommands) {
         return get(path(Routes.SUPPORT_BUNDLE, runId) + "?ownCommands=" + ownCommands, JsonNode.class);
     }

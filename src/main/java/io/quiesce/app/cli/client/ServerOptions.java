@@ -50,7 +50,7 @@ final class ServerOptions {
             description = "Trust only these PEM certificates. Default: QUIESCE_CA_FILE, or else Java's.")
     private @Nullable String caFile;
 
-    /** Sends nothing yet. */
+    /** Creates the API client, without sending a request. */
     Server open(Console console) {
         URI address = address(console);
         if (address.getScheme().equals("http") && !address.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {

@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** States in their colours, and times in this machine's zone. */
+/** Formats states as coloured labels, and times in the local time zone. */
 final class Words {
 
     private Words() {}
@@ -38,7 +38,7 @@ final class Words {
         };
     }
 
-    /** For the state of a turn or a check. */
+    /** Formats the state of a check, or of one turn in a series. */
     static Text state(String state) {
         String words = state.replace('_', ' ');
         return switch (state) {

@@ -82,7 +82,10 @@ final class PostgresTarget implements AutoCloseable {
                         : AopUtils.invokeJoinpointUsingReflection(connection, method, arguments));
     }
 
-    /** The engine's rows refer to each other in circles. Returns the statements that add the keys again. */
+    /**
+     * Drops the foreign keys, because the engine's rows have circular references. Returns the statements that restore
+     * them.
+     */
     List<String> dropForeignKeys() {
         String sql =
                 """
@@ -95,7 +98,10 @@ final class PostgresTarget implements AutoCloseable {
         return keys.stream().map(ForeignKey::adding).toList();
     }
 
-    /** Each counter goes on where it stood, so that the number of a removed row is not used again. */
+    /**
+     * Restores the foreign keys. Each identity column continues at its value in H2, so the id of a deleted row is not
+     * reused.
+     */
     void complete(List<String> foreignKeys, Tables original) {
         List<String> names = tables.names();
         execute("analyze " + String.join(", ", names));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns Ansible's groups into clusters, and its hosts into nodes. A host whose address or route is uncertain is left
- * out, because a guess could lead to another machine.
+ * out, because a guess could lead to another host.
  */
 final class AnsibleImport {
 
@@ -144,7 +144,7 @@ final class AnsibleImport {
                 choices.paths());
         Map<String, Object> ssh = new LinkedHashMap<>(arguments.settings());
         choices.sshConfig().map(choices.paths()).ifPresent(file -> {
-            // in another file, the same alias may stand for another machine
+            // in another file, the same alias may stand for another host
             if (!file.equals(ssh.computeIfAbsent("config", key -> file))) {
                 omit(host, Kind.SETTING, "--ssh-config, since the SSH arguments name another file");
             }
@@ -186,7 +186,10 @@ final class AnsibleImport {
                 .groups();
     }
 
-    /** The cluster's own group and larger groups around it are no roles, unless the user says so. */
+    /**
+     * Turns the host's groups into roles. Skips the cluster's own group and larger groups that contain it, unless the
+     * user or the stack maps them to a role.
+     */
     private List<String> roles(String host, String cluster, Stack stack) {
         Map<String, String> usual = usualRoles.computeIfAbsent(stack.id(), AnsibleImport::usualRolesOf);
         List<String> roles = new ArrayList<>();

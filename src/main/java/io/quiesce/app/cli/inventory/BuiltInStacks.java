@@ -32,7 +32,7 @@ public final class BuiltInStacks {
                 .toList();
     }
 
-    /** These know their stack and its runbooks, and nothing about runs. */
+    /** Returns stand-ins for the beans, which provide only the stack and its runbooks. */
     public static List<StackSupport> supports() {
         return List.of(
                 new Declared(OpenVStorage.STACK, OpenVStorageSupport.RUNBOOKS),

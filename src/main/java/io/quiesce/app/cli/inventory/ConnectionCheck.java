@@ -45,7 +45,10 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
         }
     }
 
-    /** What a secret store says about a failure is shown here only, since it goes into no record. */
+    /**
+     * Adds the secret store's error output. It may hold an unmasked secret, so it is shown only here and never
+     * recorded.
+     */
     private static String text(SecretProblem problem) {
         String said = SecretMask.KNOWN.hide(problem.cause().errorOutput()).strip();
         return said.isEmpty() ? problem.text() : problem.text() + " Its error output: " + said;

@@ -25,7 +25,7 @@ final class HostVariables {
     /** Marks a text that Ansible never treats as a template. */
     private static final String UNSAFE = "__ansible_unsafe";
 
-    /** With the length, this ends variables that refer to each other. */
+    /** Together with {@link #MAX_LENGTH}, this stops the expansion of circular references. */
     private static final int MAX_REFERENCES = 100;
 
     private static final int MAX_LENGTH = 4096;

@@ -114,7 +114,10 @@ final class KeyscanCommand implements Callable<Integer> {
         return new Report(keys, failures);
     }
 
-    /** A new jump host opens the way. And if its name went to another machine's key, a host now counts as changed. */
+    /**
+     * Whether to scan a node again. Trusting its jump host makes it reachable. And if a different key was added under
+     * the same name, the next scan reports this key as changed.
+     */
     private static boolean needsAnotherScan(HostKeyScan.Unknown key, List<HostKeyScan.Unknown> added) {
         return added.stream()
                 .filter(other -> place(other).equals(place(key)))
@@ -130,7 +133,10 @@ final class KeyscanCommand implements Callable<Integer> {
         return scans;
     }
 
-    /** A name gets one key in a file, even if different machines answer to it. */
+    /**
+     * Identifies a known_hosts entry. Only one key is added per file and name, even if different hosts answer to that
+     * name.
+     */
     private static List<Object> place(HostKeyScan.Unknown key) {
         return List.of(key.file(), key.name());
     }

@@ -10,9 +10,9 @@ record NodeHealth(String cluster, String node, Probe login, Probe sudo, Probe to
         OK,
         WARNING,
         FAILED,
-        /** The node has no such thing. */
+        /** Not applicable, as for a node without a BMC. */
         NONE,
-        /** The login failed before. */
+        /** Not tested, because the login failed. */
         UNKNOWN
     }
 

@@ -52,7 +52,7 @@ final class SshArguments {
         }
     }
 
-    /** By the inventory's keys. */
+    /** Returns the settings under the keys that the inventory uses. */
     Map<String, Object> settings() {
         return settings;
     }

@@ -48,7 +48,9 @@ record StackPrograms(Stack stack, List<String> names, Status ifMissing) {
         return new StackPrograms(stack, interpreters(stack), Status.WARNING);
     }
 
-    /** A stack from scripts checks its other requirements itself, in each plan. */
+    /**
+     * Returns the interpreters that the stack's scripts name. The scripts check their other requirements in each plan.
+     */
     private static List<String> interpreters(Stack stack) {
         return RunbookFiles.scriptsInJar().entrySet().stream()
                 .filter(file -> file.getKey().startsWith(StackFiles.folderOf(stack.id())))

@@ -33,11 +33,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * What a server would say about a folder that it watches.
+ * The result of applying the server's deployment rules to a folder of runbooks.
  *
  * @param runbooks the ids of the runbooks that were checked
  * @param violations each names its file by the path within the folder
- * @param refusals files that never get as far as the rules
+ * @param refusals files that were refused before the rules could be applied
  */
 record FolderLint(List<String> runbooks, List<Violation> violations, List<FolderRefusal> refusals) {
 
@@ -109,7 +109,9 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
         return new Inventory(clusters, sites);
     }
 
-    /** A deployment has each kind of file in a folder of its own, wherever the file lies. */
+    /**
+     * Replaces the file's path in the deployment, such as {@code processes/x.bpmn}, with its real path in the folder.
+     */
     private static Violation located(Violation violation, FolderFiles files) {
         String name = violation.file().replaceFirst("^(processes|forms)/", "");
         String file = List.of(name, "processes/" + name, "forms/" + name).stream()

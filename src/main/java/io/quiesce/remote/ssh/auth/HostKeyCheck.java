@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the key of one server for one connection, and remembers why it was refused.
  *
- * <p>As with ssh, a certificate that proves nothing counts as the plain key inside it.
+ * <p>As with ssh, if a certificate is invalid or untrusted, the plain key inside it is checked instead.
  */
 public final class HostKeyCheck implements HostKeyVerifier {
 

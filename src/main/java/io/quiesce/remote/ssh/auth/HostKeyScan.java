@@ -3,7 +3,7 @@ package io.quiesce.remote.ssh.auth;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import java.nio.file.Path;
 
-/** What the host keys on the way to a server turned out to be. */
+/** The result of checking the host keys of a server and its jump hosts. */
 public sealed interface HostKeyScan {
 
     /** The server and its jump hosts are all known. */

@@ -1,10 +1,10 @@
 package io.quiesce.remote.ssh.auth;
 
 /**
- * Why a key, a certificate or an agent is of no use for a login.
+ * Why a key, a certificate or an agent cannot be used for a login.
  *
  * @param subject such as {@code the key /etc/quiesce/key}
- * @param detail continues the subject to a clause
+ * @param detail the rest of the clause, such as {@code was refused}
  */
 public record KeyFault(Cause cause, String subject, String detail) {
 

@@ -82,7 +82,10 @@ public final class KeyOffers {
         throw new LoginRefused(found, attempts.isEmpty() ? "PubkeyAcceptedAlgorithms allows none of the keys" : "");
     }
 
-    /** Each attempt counts at the server, so every key gets its turn before an RSA key tries an older signature. */
+    /**
+     * The server limits the attempts, so all keys are tried before an RSA key is retried with an older signature
+     * algorithm.
+     */
     private List<KeyAttempt> attempts(String serverVersion, Predicate<String> isAllowed) {
         List<KeyAttempt> attempts = new ArrayList<>();
         for (int round = 0; round < MAX_SIGNATURES; round++) {
@@ -111,7 +114,9 @@ public final class KeyOffers {
                         client.getTransport().getTimeoutMs());
     }
 
-    /** OpenSSH ends the connection as for a protocol error, and only its text tells the two apart. */
+    /**
+     * Whether MaxAuthTries was exceeded. OpenSSH reports that as a protocol error, so only the message identifies it.
+     */
     private static boolean isLimitOfAttempts(IOException e) {
         return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                 .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("Too many authentication failures"));

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The private keys in use. Thread-safe.
  *
- * <p>A key is decrypted once, and again when its file changes. So the store of its passphrase may be off later.
+ * <p>A key is decrypted once, and again only when its file changes. So logins still work if the secret store with its
+ * passphrase goes down.
  */
 public final class Keyring {
 
@@ -66,7 +67,7 @@ public final class Keyring {
         return Stream.concat(Stream.of(node.ssh().options()), others);
     }
 
-    /** Returns what can be offered now. An interrupt shows as a fault, and its flag stays set. */
+    /** Returns the keys to offer at a login. An interrupt is reported as a key fault, and its flag stays set. */
     public KeyOffers offers(LoginKeys keys) {
         OfferList list = new OfferList(clock.instant());
         keys.agent().ifPresent(setting -> list.ask(setting, environment));
@@ -88,7 +89,7 @@ public final class Keyring {
         return list.offers();
     }
 
-    /** What one file gave last. Callers wait for each other, since decrypting is slow by design. */
+    /** The cached result of decrypting one key file. Concurrent callers wait, since decrypting is slow by design. */
     private final class LastUnlock {
 
         private final KeyName name;

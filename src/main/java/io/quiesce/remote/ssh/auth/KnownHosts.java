@@ -87,7 +87,7 @@ final class KnownHosts {
         return hosts;
     }
 
-    /** Several files count as one. Each line keeps its number. */
+    /** Merges several files. Each line keeps its number. */
     static KnownHosts of(List<KnownHosts> files) {
         KnownHosts all = new KnownHosts();
         for (KnownHosts file : files) {
@@ -144,9 +144,9 @@ final class KnownHosts {
     }
 
     /**
-     * The algorithms by which the host can prove a key that is known; empty for an unknown host. With an authority,
-     * they include certificates, but only for the types of its known keys if it has any. The plain key then still
-     * counts if the certificate does not.
+     * Returns the host key algorithms to negotiate: those of the host's known keys; empty for an unknown host. If a
+     * {@code @cert-authority} line matches, certificate algorithms come first. They are limited to the types of the
+     * known keys, if any, so that the plain key can still be accepted if the certificate is invalid.
      */
     List<String> algorithms(String host, int port) {
         List<HostKeyLine> entries = entries(host, port);

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
 
-/** A user's public key or certificate, with the bytes that stand for it on the wire. */
+/** A user's public key or certificate, with its SSH wire encoding. */
 final class PublicHalf {
 
     static final String CERTIFICATE = "-cert-v01@openssh.com";

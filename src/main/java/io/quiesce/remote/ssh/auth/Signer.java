@@ -1,6 +1,6 @@
 package io.quiesce.remote.ssh.auth;
 
-/** Holds a private key, or can ask for its use. */
+/** Signs with a private key, directly or through an SSH agent. */
 interface Signer {
 
     /** Returns the signature as the protocol has it, beginning with the algorithm's name. */

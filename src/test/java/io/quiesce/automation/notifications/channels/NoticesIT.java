@@ -414,7 +414,7 @@ class NoticesIT {
                 .isZero();
     }
 
-    /** Returns the notices of this stage that approvers received about requests for approval in advance. */
+    /** Returns the notifications of this stage that approvers received about requests for approval in advance. */
     private static List<JsonNode> advanceNotices(String stage) {
         return HOOKS.at("/silent/" + SECRET).stream()
                 .filter(body -> body.get("subject").asText().startsWith("in-advance-"))

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** Tests how settings define the receivers of notices, and how bad settings are reported. */
+/** Tests how settings define the receivers of notifications, and how bad settings are reported. */
 public class ReceiversTest {
 
     private static final String SECRET = "https://hooks.example.org/T0PS3CRET";

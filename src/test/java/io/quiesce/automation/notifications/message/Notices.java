@@ -3,7 +3,7 @@ package io.quiesce.automation.notifications.message;
 import java.time.Instant;
 import java.util.List;
 
-/** Notices of a run on {@code ovs-east} that has been waiting since 03:00. */
+/** Notifications of a run on {@code ovs-east} that has been waiting since 03:00. */
 public final class Notices {
 
     public static final Instant THREE = Instant.parse("2026-03-01T03:00:00Z");

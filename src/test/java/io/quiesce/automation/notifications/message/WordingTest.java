@@ -6,7 +6,7 @@ import io.quiesce.automation.notifications.channels.Mails;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the wording of notices, which people may read on a phone at three in the morning. */
+/** Tests the wording of notifications, which people may read on a phone at three in the morning. */
 class WordingTest {
 
     @Test

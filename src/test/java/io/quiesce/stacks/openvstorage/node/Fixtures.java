@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Nodes, volumes and whole surveys that a test changes in one place. */
+/** Nodes, volumes and whole pre-flight results that a test changes in one place. */
 public final class Fixtures {
 
     private Fixtures() {}

@@ -39,7 +39,7 @@ class LogsTest {
     void aNodeOfTheOldEraThatServesOnePool() {
         node.vpools = Map.of("vp1", MountStatus.MOUNTED);
         node.services("ovs-volumedriver_vp1", "ovs-volumerouter-consumer");
-        // this tail passes a pipe on to the real one, and looks for a named file below the pretended root
+        // this tail passes a pipe on to the real one, and looks for a named file below the simulated root
         host = new PretendedHost(directory)
                 .program(
                         "tail",

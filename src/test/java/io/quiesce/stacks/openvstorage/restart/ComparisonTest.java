@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ComparisonTest {
 
-    /** A master, an extra with two machines of which one runs, and a backend node, all as before until told otherwise. */
+    /** A master, an extra with two VMs of which one runs, and a backend node, all as before until told otherwise. */
     private final Map<String, NodeBuilder> now = new HashMap<>(Map.of(
             "m1", node("id-m1").services("ovs-workers", "ovs-arakoon-ovsdb"),
             "e1", node("id-e1").role(OpenVStorage.EXTRA).services("ovs-workers"),

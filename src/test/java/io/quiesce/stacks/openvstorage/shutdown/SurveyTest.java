@@ -29,7 +29,9 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A survey records the faults that existed before the shutdown, so that the restart can leave them alone. */
+/**
+ * The pre-flight checks record the faults that existed before the shutdown, so that the restart can leave them alone.
+ */
 class SurveyTest {
 
     private static final Duration LONG_AGO = Duration.ofDays(3);

@@ -33,7 +33,7 @@ class VirtualMachinesTest {
 
     private static final Target N1 = new Target("ovs", "n1");
 
-    /** Domains are files "state autostart" below /vms; acts are written to /effects. */
+    /** Domains are files "state autostart" below /vms; changes are written to /effects. */
     private static final String VIRSH =
             """
             [ "$1 $2" = '-c qemu:///system' ] || exit 9
@@ -109,7 +109,7 @@ class VirtualMachinesTest {
         assertThat(list()).isEqualTo(new MachineListing(true, List.of(), new Reading.Read<>(Set.of())));
     }
 
-    /** Redirects /proc to the pretended host, or the probe would read the test machine's connections. */
+    /** Redirects /proc to the simulated host, or the probe would read the test machine's connections. */
     private Reading<Set<String>> nfsClients() {
         CommandRunner there = new CommandRunner() {
             @Override

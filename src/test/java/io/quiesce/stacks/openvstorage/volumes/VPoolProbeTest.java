@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script runs in a real shell; the file programs are real too, below the pretended host's directory. */
+/** The script runs in a real shell; the file programs are real too, below the simulated host's directory. */
 class VPoolProbeTest {
 
     private static final Target M1 = new Target("ovs", "m1");

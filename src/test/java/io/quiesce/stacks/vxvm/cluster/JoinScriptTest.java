@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script by which a node joins under VCS, run by a real shell that has nothing but pretended programs. */
+/** The script by which a node joins under VCS, run by a real shell that has nothing but simulated programs. */
 class JoinScriptTest {
 
     @TempDir

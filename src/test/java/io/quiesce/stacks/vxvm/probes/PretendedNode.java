@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A directory that stands for a node. Commands run in a real shell with pretended programs first on the PATH. Each
+ * A directory that stands for a node. Commands run in a real shell with simulated programs first on the PATH. Each
  * program prints a text and records its arguments; {@code cat} reads below the directory.
  */
 final class PretendedNode implements CommandRunner {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the exact command line of each act, because these commands change clusters. */
+/** Checks the exact command line of each change, because a mistake here would alter a cluster. */
 class ActsTest {
 
     private static final Target VX1 = new Target("vx", "vx1");

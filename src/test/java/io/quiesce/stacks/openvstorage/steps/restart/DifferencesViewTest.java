@@ -31,7 +31,7 @@ class DifferencesViewTest {
                 .isEqualTo("2 things differ from before the shutdown of 2026-03-14 03:20:00 UTC.");
     }
 
-    /** A person has started the machine since the shutdown, so the run must not ask about it. */
+    /** A person has started the VM since the shutdown, so the run must not ask about it. */
     @Test
     void whatRunsNowAndDidNotBeforeIsNoOpenIssue() {
         Difference more = new Difference("m3", "virtual machine build01", "not running", "running", true);

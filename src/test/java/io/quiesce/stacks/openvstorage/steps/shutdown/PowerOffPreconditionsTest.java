@@ -89,7 +89,7 @@ class PowerOffPreconditionsTest {
         return new PowerOffPreconditions(PLAN, ShutdownRecord.EMPTY, Set.of(leftOut));
     }
 
-    /** The samples of the flush found so many volumes left. No machine runs. */
+    /** The samples of the flush found so many volumes left. No VM runs. */
     private static BeforePowerOff flushed(boolean forced, long... left) {
         return new BeforePowerOff(
                 samples(left),

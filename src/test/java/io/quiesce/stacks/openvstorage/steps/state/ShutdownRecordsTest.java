@@ -19,7 +19,7 @@ class ShutdownRecordsTest {
     private static final List<String> BOTH = List.of("e1", "e2");
     private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
 
-    /** A run that has stopped machines, and nodes. */
+    /** A run that has stopped VMs, and nodes. */
     private static DatedShutdownRecord run(
             String name, Duration before, List<String> stopped, MachineToStop... machines) {
         ShutdownRecord record = ShutdownRecord.EMPTY.withMachines(List.of(machines));
@@ -61,7 +61,7 @@ class ShutdownRecordsTest {
                 .isEmpty();
     }
 
-    /** The next shutdown finds these machines off and does not record them. The restart must still start them. */
+    /** The next shutdown finds these VMs off and does not record them. The restart must still start them. */
     @Test
     void includesMachinesStoppedByBrokenOffShutdowns() {
         DatedShutdownRecord last = shutdown("last", Duration.ZERO, BOTH, machine("e2", "moved"));
@@ -157,7 +157,7 @@ class ShutdownRecordsTest {
                 .toList();
     }
 
-    /** The run stopped the machines, but never powered off the environment. They must not stay off for good. */
+    /** The run stopped the VMs, but never powered off the environment. They must not stay off for good. */
     @Test
     void theMachinesOfAShutdownThatWasBrokenOffInTheFlushComeBack() {
         DatedShutdownRecord aborted =
@@ -176,7 +176,7 @@ class ShutdownRecordsTest {
         assertThat(runsNeededByRestart(List.of(aborted))).containsExactly("aborted");
     }
 
-    /** A person started a machine again between the two attempts. */
+    /** A person started a VM again between the two attempts. */
     @Test
     void aSecondShutdownThatWasBrokenOffHidesNothingOfTheFirst() {
         DatedShutdownRecord first = shutdown(
@@ -215,7 +215,7 @@ class ShutdownRecordsTest {
         assertThat(names(both)).containsExactly("e1/web01", "e2/web02");
     }
 
-    /** The machine was moved between the two stops. Starting it on both nodes would ruin its disk. */
+    /** The VM was moved between the two stops. Starting it on both nodes would ruin its disk. */
     @Test
     void aMachineThatTwoStoppedServersHadRunIsStartedOnTheLastAlone() {
         DatedShutdownRecord second = run("second", Duration.ZERO, List.of("e2"), machine("e2", "web01"));
@@ -224,7 +224,7 @@ class ShutdownRecordsTest {
         assertThat(names(stoppedSince(List.of(second, first), Instant.EPOCH))).containsExactly("e2/web01");
     }
 
-    /** A machine that a person stopped after the restart must stay off. */
+    /** A VM that a person stopped after the restart must stay off. */
     @Test
     void whatARestartBroughtBackIsNotStartedAgainAfterTheNextShutdown() {
         DatedShutdownRecord last = shutdown("last", Duration.ZERO, BOTH, machine("e1", "web01"));

@@ -53,7 +53,7 @@ class GuestsToRestartTest {
     private static final GuestsToRestart THREE = ran(
             new MachineToStart("e1", "web01"), new MachineToStart("e1", "files01"), new MachineToStart("e2", "web02"));
 
-    /** Returns the probe output for these machines, each given as {@code name state}. */
+    /** Returns the probe output for these VMs, each given as {@code name state}. */
     private static String listed(String... each) {
         StringBuilder text = new StringBuilder("@nfs 0\n@list 0\n");
         for (String one : each) {
@@ -155,7 +155,7 @@ class GuestsToRestartTest {
         assertThat(notRunning(THREE)).isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 no longer exists"));
     }
 
-    /** The machine is still defined on its old node. Starting it there would make two nodes write to one disk. */
+    /** The VM is still defined on its old node. Starting it there would make two nodes write to one disk. */
     @Test
     void leavesAMachineAloneThatWasMovedToAnotherNodeSince() {
         String uuid = "\n|UUID: e41e3fe3-08ea-4360-aeb0-511315a5bb8e\n|State";

@@ -25,7 +25,7 @@ class RunningGuestsTest {
     private static final Target E2 = new Target("ovs", "e2");
     private static final Target M1 = new Target("ovs", "m1");
 
-    /** One machine runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
+    /** One VM runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
     private static final RunningGuests SEEN = new RunningGuests(
             Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false))),
             Map.of(
