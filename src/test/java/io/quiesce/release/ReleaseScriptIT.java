@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code .ci/release} in a repository of its own, in which each program only notes its call. */
 @Tag(Part.PROGRAMS)
@@ -26,6 +28,7 @@ class ReleaseScriptIT {
             ".ci/pacemaker",
             ".ci/packages",
             ".ci/programs",
+            ".ci/release-table",
             ".ci/slapd",
             "src/test/clusters/run");
 
@@ -81,7 +84,7 @@ class ReleaseScriptIT {
         assertThat(all.exitCode()).as(all.output()).isZero();
         assertThat(all.output()).contains("mutation passed").doesNotContain("not run", "failed");
         assertThat(String.join("\n", calls()))
-                .contains("lint", "clean verify", "-Psimulation", "-Pmutation", "-Dit.test=PagesBench")
+                .contains("release-table", "lint", "clean verify", "-Psimulation", "-Pmutation", "-Dit.test=PagesBench")
                 .contains("run ceph\n", "run ceph --race", "keycloak");
         String parts = Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*<part>(.*)</part>.*", "$1");
         assertThat(parts.split(",")).hasSizeGreaterThan(1).allMatch(part -> all.output()
@@ -137,6 +140,30 @@ class ReleaseScriptIT {
 
         assertThat(later.output()).contains("lint not run; passed on " + tested);
         assertThat(shell("git status --porcelain").output()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 0, ''",
+        "sed -i d CONTRIBUTING.md, 1, lacks release 1.0.0",
+        "sed -i s/V10/V9/ CONTRIBUTING.md, 1, migrations up to V10",
+        "sed -i s/1.0.0/0.9.0/ CONTRIBUTING.md CHANGELOG.md, 1, is not release 0.9.0",
+        "sed -i s/1.1.0/Unreleased/ CHANGELOG.md, 1, must begin with 1.1.0"
+    })
+    void theTableOfReleasesMustMatchTheHistory(String edit, int exitCode, String message) throws Exception {
+        Files.copy(Path.of(".ci/release-table"), repository.resolve(".ci/real-table"));
+        shell(
+                """
+                mkdir src/main && touch src/main/V9__tables.sql && echo '"V10__index"' >src/main/Index.java
+                echo '  <version>1.0.0</version>' >pom.xml && git add . && git commit -qm release
+                printf '| 1.0.0 | `%s` | V10 |\\n' $(git rev-parse --short HEAD) >CONTRIBUTING.md
+                printf '## %s (date)\\n' 1.1.0 1.0.0 >CHANGELOG.md && sed -i s/1.0.0/1.1.0/ pom.xml
+                """);
+
+        Result result = shell(edit + " && bash .ci/real-table");
+
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+        assertThat(result.output()).contains(message);
     }
 
     @Test

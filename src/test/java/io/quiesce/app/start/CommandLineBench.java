@@ -12,15 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares the commands that need no server with those of 1.0.0, whose jar {@code -Drelease} names. The two jars take
+ * Compares the commands that need no server with those of 1.2.0, whose jar {@code -Drelease} names. The two jars take
  * turns, and the medians count.
  */
 class CommandLineBench {
 
     private static final int ROUNDS = 5;
 
-    /** A command may take 2 s on a machine on which the {@code check} of 1.0.0 takes 1.5 s. */
-    private static final double MAX_RATIO = 2 / 1.5;
+    /** No command should get slower. The margin is for the noise of starting a JVM. */
+    private static final double MAX_RATIO = 1.25;
 
     @TempDir
     Path folder;
