@@ -43,7 +43,7 @@ public record Page(Path file, String text) {
     }
 
     /** The links to a file or a heading that does not exist. Links to other sites are not followed. */
-    List<String> brokenLinks() throws IOException {
+    public List<String> brokenLinks() throws IOException {
         List<String> broken = new ArrayList<>();
         for (String link : localLinks()) {
             Path target = target(link);
