@@ -145,8 +145,8 @@ class EditingIT extends DrawnScenarioIT {
         }
 
         private List<String> section(String number) {
-            String rest = text.substring(text.indexOf("\n## " + number) + 1);
-            int next = rest.indexOf("\n## ");
+            String rest = text.substring(text.indexOf("\n### " + number) + 1);
+            int next = rest.indexOf("\n##");
             return (next < 0 ? rest : rest.substring(0, next)).lines().toList();
         }
 
