@@ -22,8 +22,9 @@ final class ClusterChecks implements InvocationHandler {
     static final String DELETE_RUN = "checkDeleteProcessInstance";
 
     /**
-     * Messages, signals, variables, modifications, jobs, batches and cascading deletions. They can stand in for any of the
-     * rights, and many reach several runs at once. None of our roles but the administrator has them.
+     * The checks for messages, signals, variables, modifications, jobs, batches and cascading deletions. These
+     * operations can bypass any single cluster right, and many affect several runs. Of our roles, only administrators
+     * may use them.
      */
     static final Pattern CHANGES_ANY_RUN = Pattern.compile("check(Update(Retries)?(ProcessInstance|Job)"
             + "|MigrateProcessInstance|CreateBatch|DeleteDeployment|DeleteProcessDefinition).*");

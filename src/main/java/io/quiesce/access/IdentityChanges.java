@@ -9,7 +9,7 @@ import org.camunda.bpm.engine.authorization.Authorization;
 import org.camunda.bpm.engine.identity.Group;
 import org.camunda.bpm.engine.identity.User;
 
-/** Words changes of users, groups and memberships as audit events. */
+/** Builds the audit events for changes of users, groups and memberships. */
 public record IdentityChanges(String person) {
 
     /** For a change at the start of the server, or from the directory. */

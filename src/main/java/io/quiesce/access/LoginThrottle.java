@@ -28,7 +28,9 @@ public final class LoginThrottle {
     private static final int MAX_WAITING = 120;
     private static final int MAX_WAITING_PER_ADDRESS = 24;
 
-    /** Each further group of this many attempts from one address waits once more, so that more clients gain little. */
+    /**
+     * The pause is added again for every this many waiting attempts from one address, so parallel clients gain little.
+     */
     private static final int ATTEMPTS_PER_PAUSE = 8;
 
     /** Logins are hashed into slots, so that invented names cannot fill the memory. One slot has one pause. */

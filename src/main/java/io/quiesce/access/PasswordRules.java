@@ -52,7 +52,7 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
         this.identities = new CheckedIdentities(beans);
     }
 
-    /** Compares with the password of a local account, at once. */
+    /** Checks the password of a local account, without throttling. */
     boolean matches(String user, String password) {
         return identities.matches(user, password);
     }
@@ -96,7 +96,10 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
             return user.filter(id -> form.isPresent() || id.equals(typed)).isPresent();
         }
 
-        /** After the password check, Camunda's login looks up the typed name, and opens the session for what it finds. */
+        /**
+         * After the password check, Camunda's login queries the typed name and opens a session for the result. This
+         * substitutes the authenticated user's id, which may differ for a directory account.
+         */
         @Override
         public UserQuery createUserQuery() {
             Optional<HttpServletRequest> form = camundaLogin();

@@ -5,7 +5,10 @@ import org.camunda.bpm.engine.authorization.MissingAuthorization;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 
-/** The approval rules keep a right for other groups. The engine's interfaces treat it like any missing permission. */
+/**
+ * Thrown if a cluster's approval rules reserve a right for other groups. The engine's interfaces treat it like any
+ * missing permission.
+ */
 public final class ReservedRight extends AuthorizationException {
 
     private static final long serialVersionUID = 1L;

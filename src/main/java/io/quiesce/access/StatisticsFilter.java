@@ -20,8 +20,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Sets the counts in Camunda's statistics to 0 for users who may not look at runs. Camunda shows the counts to every
- * user who may read a diagram. The lists stay, because Cockpit needs them to show the diagrams.
+ * Sets the counts in Camunda's statistics to 0 for users who may not view runs. Camunda shows the counts to every user
+ * who may read a diagram. The lists stay, because Cockpit needs them to show the diagrams.
  */
 public final class StatisticsFilter extends OncePerRequestFilter {
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The subjects of one user, and the rights that follow from them. Pure.
+ * A user's identities in LDAP and OpenID Connect, and the groups that follow from them. Pure.
  *
- * <p>While it is in doubt whether they are one person, no login may get a group of another source. The account then has
- * only the groups that all sources grant. If that would cost it the rights of an administrator, the one source that
- * grants them keeps the account for itself instead.
+ * <p>An account is in doubt if an earlier release joined its identities by name alone, so they may be two people. It
+ * then has only the groups that all sources grant. If that would remove its administrator rights, only the identity
+ * that grants them may use the account instead.
  */
 record Account(List<Subject> subjects) {
 
@@ -21,7 +21,7 @@ record Account(List<Subject> subjects) {
         return present().count() > 1 && subjects.stream().anyMatch(Subject::isInDoubt);
     }
 
-    /** Whether the sources have settled a doubt, by vouching for one address. */
+    /** Whether all sources have verified the same mail address, which proves that the identities are one person. */
     boolean hasOneVerifiedAddress() {
         return subjects.stream()
                 .allMatch(subject -> subject.hasVerified(subjects.get(0).mail()));
@@ -37,7 +37,7 @@ record Account(List<Subject> subjects) {
                 .collect(Collectors.toSet()));
     }
 
-    /** Returns the groups for what the person has approved earlier; empty unless the account is in doubt. */
+    /** Returns the groups that keep the person's earlier approvals valid; empty unless the account is in doubt. */
     Set<String> groupsForApprovals() {
         return isInDoubt() ? groupsOf(present()) : Set.of();
     }

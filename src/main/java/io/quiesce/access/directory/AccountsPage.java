@@ -49,7 +49,7 @@ final class AccountsPage {
         return "redirect:/accounts";
     }
 
-    /** With a join, the holder of a token could stay after its revocation. */
+    /** Refuses tokens too: by joining accounts, a token's holder could keep access after its revocation. */
     private static void requireAdministrator(Authentication login) {
         if (!Administrators.isOne(AuthorityUtils.authorityListToSet(login.getAuthorities()))) {
             throw RequestRefused.notAllowed("Only administrators may decide whether two logins are one person.");

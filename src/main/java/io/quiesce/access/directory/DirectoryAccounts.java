@@ -199,7 +199,10 @@ public final class DirectoryAccounts {
         audit.record(event.with("user", user).with("subjects", subjects));
     }
 
-    /** Parallel logins wait here, without a connection, and not for a row lock, on which H2 soon gives up. */
+    /**
+     * Runs the work in a transaction, one at a time. Parallel logins wait on this monitor without holding a connection,
+     * because H2 soon times out on a row lock.
+     */
     synchronized void change(Runnable work) {
         transactions.executeWithoutResult(tx -> work.run());
     }
@@ -259,7 +262,7 @@ public final class DirectoryAccounts {
         boolean hasGained = users.setGroups(user, account.groups(oldestConfirmation()));
         users.setGroupsForApprovals(user, account.groupsForApprovals());
         if (hasGained && account.soleOwner().isPresent()) {
-            // a session of the other login must not gain them
+            // open sessions may belong to the other identity, which must not gain these groups
             users.endSessionsAndTokens(user);
         }
     }

@@ -38,7 +38,9 @@ final class EngineUsers {
         return find(id).map(User::getEmail).orElse("").strip();
     }
 
-    /** Creates the user if need be. What this source does not know may have come from another, and stays. */
+    /**
+     * Creates or updates the user. A field that this source leaves empty is kept, as another source may have set it.
+     */
     void saveProfile(String id, DirectoryPerson person) {
         User user = find(id).orElseGet(() -> withUnknownPassword(identities.newUser(id)));
         List<String> before = profile(user);
@@ -50,7 +52,7 @@ final class EngineUsers {
         }
     }
 
-    /** Sessions, event streams and tokens are bound to the password's hash. */
+    /** Sets a random password. That ends sessions, event streams and tokens, which are bound to the password's hash. */
     void endSessionsAndTokens(String id) {
         find(id).map(EngineUsers::withUnknownPassword).ifPresent(this::save);
     }

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** Records logins and failed logins in the audit log, which folds repeats. Thread-safe. */
+/** Records logins and failed logins in the audit log, which collapses repeats. Thread-safe. */
 @Component
 public final class LoginEvents {
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One source's entry for a directory account. An account has at most one for each source. Pure.
+ * A user's identity in one source: LDAP or an OpenID Connect issuer. An account has at most one per source. Pure.
  *
  * @param groups empty if the person is gone
  * @param grantedBy see {@link Memberships#origins}; null until the source has been asked
@@ -61,7 +61,10 @@ public record Subject(
                 && person.standing().passwordChangedAt().isAfter(passwordChangedAt);
     }
 
-    /** Takes over an answer of the source. What it cannot tell stays as it was, but is not confirmed. */
+    /**
+     * Returns a copy with the source's latest response. If the source cannot tell about a group, that group is kept,
+     * but the confirmation time is not renewed.
+     */
     Subject answered(DirectoryPerson person, Instant now) {
         Set<String> uncertain = uncertainGroups(person);
         Set<String> all = new HashSet<>(person.groups());

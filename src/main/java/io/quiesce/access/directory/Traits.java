@@ -13,7 +13,10 @@ import java.util.Set;
  */
 record Traits(Set<String> sources, Set<String> names, Set<String> addresses, String fullName) {
 
-    /** Errs towards one person. Two local accounts may share the address of a team, so they are never compared. */
+    /**
+     * Whether both accounts probably belong to one person; if in doubt, they do. Two local accounts never match,
+     * because they may share a team's address.
+     */
     boolean isProbably(Traits other) {
         if (sources.isEmpty() && other.sources.isEmpty()) {
             return false;
@@ -21,7 +24,7 @@ record Traits(Set<String> sources, Set<String> names, Set<String> addresses, Str
         if (!Collections.disjoint(addresses, other.addresses) || isNamedAfter(other) || other.isNamedAfter(this)) {
             return true;
         }
-        // one source has one entry for each person, however alike two of them are called
+        // two entries in the same source are two people, however similar their names are
         return Collections.disjoint(sources, other.sources)
                 && (hasShortNameOf(other)
                         || other.hasShortNameOf(this)

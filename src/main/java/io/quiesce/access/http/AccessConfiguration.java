@@ -125,7 +125,7 @@ class AccessConfiguration {
                     Stream.of("user", "group", "tenant", "authorization").map(part -> root + part + "/**"))
             .toArray(String[]::new));
 
-    /** The groups that may look at runs. */
+    /** The groups that may view runs. */
     private static final String[] ONLOOKERS = {
         WorkGroup.OPERATOR.id(),
         WorkGroup.APPROVER.id(),
@@ -215,7 +215,7 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Spring's own would read the form of a PUT or DELETE before {@link #admission}. */
+    /** Replaces Spring's filter, which would read the form of a PUT or DELETE before {@link #admission}. */
     @Bean
     OrderedFormContentFilter formContentFilter() {
         OrderedFormContentFilter filter = new OrderedFormContentFilter();
@@ -396,7 +396,7 @@ class AccessConfiguration {
                 .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst));
     }
 
-    /** With a new user or a new password, the holder of a token could stay after its revocation. */
+    /** By creating a user or setting a password, a token's holder could keep access after its revocation. */
     private static boolean changesLoginsByToken(HttpServletRequest request) {
         return !Set.of("GET", "HEAD", "OPTIONS").contains(request.getMethod())
                 && LOGINS.matches(request)

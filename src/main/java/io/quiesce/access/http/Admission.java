@@ -29,12 +29,15 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Bounds the memory and the threads of all requests together: each needs a place in its {@link Lane lanes}. It runs
- * after the login is known, and before anything reads the body. Thread-safe.
+ * Limits the memory and threads that requests use together: each needs a free slot in its {@link Lane lanes}. It runs
+ * after authentication, and before anything reads the body. Thread-safe.
  */
 final class Admission extends OncePerRequestFilter {
 
-    /** A waiting request keeps its place among the ordinary ones, so waiting cannot take all threads. */
+    /**
+     * How long a request waits for a further lane. It holds an ordinary slot meanwhile, so waiting requests cannot take
+     * all threads.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final String NOBODY = "";

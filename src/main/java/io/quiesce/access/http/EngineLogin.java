@@ -61,7 +61,7 @@ final class EngineLogin implements AuthenticationProvider {
 
     /** Returns the id of the user who logs in on our page. Never accepts a token, so a token opens no session. */
     Optional<String> passwordLogin(String typed, String password) {
-        // somebody who is logged in may change to a login that they may not read
+        // the current user may be switching to an account that they have no permission to read
         identities.clearAuthentication();
         return passwords.logIn(Door.PAGE, typed, password);
     }

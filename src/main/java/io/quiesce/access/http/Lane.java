@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A kind of request of which only so many run at once. One caller gets only a share, so that others still get through.
- * All requests without a login count as one caller.
+ * A class of requests with its own concurrency limit. One caller gets only a share of the slots, so that others still
+ * get through. All requests without a login count as one caller.
  */
 enum Lane {
     ORDINARY("requests", 128, 64),
@@ -19,7 +19,7 @@ enum Lane {
     SEARCH("searches", 8, 4),
     STREAM("event streams", 200, 50);
 
-    /** All threads together can hold bodies of this size. */
+    /** Bodies up to this size need no extra limit: they fit into memory even if every thread holds one. */
     private static final int SMALL_BODY_BYTES = 16 * 1024;
 
     private static final String ENGINE = "/(engine-rest(/engine/[^/]+)?|camunda/api/engine/engine/[^/]+)";
@@ -45,7 +45,7 @@ enum Lane {
         this.share = share;
     }
 
-    /** Returns the lanes in which a request needs a place, in the order in which all requests take them. */
+    /** Returns the lanes in which a request needs a slot, in the order in which all requests take them. */
     static List<Lane> of(HttpServletRequest request) {
         String path = request.getServletPath() + (request.getPathInfo() == null ? "" : request.getPathInfo());
         boolean isRead = List.of("GET", "HEAD").contains(request.getMethod());

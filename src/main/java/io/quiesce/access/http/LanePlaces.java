@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Who has the places of one {@link Lane}. Thread-safe. */
+/** Tracks which callers hold the slots of one {@link Lane}. Thread-safe. */
 final class LanePlaces {
 
     private final Lane lane;
@@ -18,7 +18,7 @@ final class LanePlaces {
         this.lane = lane;
     }
 
-    /** @throws RequestRefused if no place becomes free in time */
+    /** @throws RequestRefused if no slot becomes free in time */
     synchronized void take(String caller, Duration patience) {
         long end = System.nanoTime() + patience.toNanos();
         try {

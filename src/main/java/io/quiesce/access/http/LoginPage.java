@@ -37,7 +37,7 @@ final class LoginPage {
 
     private static final Pattern NOT_IN_ADDRESS = Pattern.compile("[^\\w%/?#&=+.~:;,@!$'()*-]+");
 
-    /** A session without a login keeps the target. */
+    /** Limits the length of the redirect target, because it is stored in an unauthenticated session. */
     private static final int MAX_TARGET = 1_000;
 
     private final ProcessEngine engine;

@@ -10,10 +10,10 @@ import org.camunda.bpm.webapp.impl.security.filter.util.CsrfConstants;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Refuses a change that lacks the token of Camunda's pages, and leaves the person logged in.
+ * Refuses a modifying request that lacks the CSRF token of Camunda's pages, and leaves the person logged in.
  *
- * <p>Camunda's own filter refuses it too, but ends the session. So a page that was open before a new login would log the
- * person out everywhere.
+ * <p>Camunda's own filter refuses it too, but ends the session. So a page that was open before a new login would log
+ * the person out everywhere.
  */
 final class PageTokenFilter extends OncePerRequestFilter {
 

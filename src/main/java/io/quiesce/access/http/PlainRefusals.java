@@ -12,7 +12,7 @@ import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
  * Escapes markup in error messages, because Camunda's pages render them as HTML. A message can quote user input, or a
- * machine whose name is an image tag.
+ * virtual machine whose name is an image tag.
  */
 final class PlainRefusals extends OncePerRequestFilter {
 

@@ -36,7 +36,7 @@ final class SessionLimits extends OncePerRequestFilter {
 
     private record Owner(String name, boolean isLogin) {}
 
-    /** The container unbinds it when its session ends. */
+    /** A session's entry in the counts. The container unbinds it when the session ends. */
     private final class Place implements HttpSessionBindingListener {
         private final HttpSession session;
         private final Owner owner;
@@ -73,7 +73,7 @@ final class SessionLimits extends OncePerRequestFilter {
         }
     }
 
-    /** Returns the place whose session must end. */
+    /** Marks the session as just used. Returns the entry to evict if a limit is exceeded. */
     private Optional<Place> use(HttpSession session) {
         Owner owner = WebappSessionFilter.personIn(session, engineName)
                 .map(person -> new Owner(person, true))

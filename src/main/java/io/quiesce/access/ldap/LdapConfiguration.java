@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Connects nowhere while the server starts, since the directory may be down. */
+/** Sets up LDAP. Opens no connection at startup, because the directory may be down. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty("quiesce.ldap.url")
 class LdapConfiguration {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
-/** Asks the directory about all its accounts again and again. A thread of its own waits for a silent server. */
+/** Periodically confirms all LDAP accounts with the directory. Has its own thread, because the server may hang. */
 final class LdapConfirmations implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(LdapConfirmations.class);

@@ -189,7 +189,10 @@ final class LdapDirectory implements PasswordDirectory {
         return Optional.of(new Entry(new LdapName(dn), person));
     }
 
-    /** Asks each mapped group. So a group of the same name elsewhere grants nothing, and no size limit applies. */
+    /**
+     * Queries each mapped group by its DN, so a group of the same name elsewhere grants nothing, and no size limit
+     * applies.
+     */
     private Memberships memberships(DirContext directory, String dn, String name) throws NamingException {
         Map<String, Set<String>> granted = new HashMap<>();
         Map<String, Set<String>> unanswered = new HashMap<>();

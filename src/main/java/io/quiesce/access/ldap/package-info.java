@@ -1,4 +1,6 @@
-/** Checks passwords with an LDAP server, and confirms its accounts again and again. Idle without {@code quiesce.ldap.url}. */
+/**
+ * Checks passwords with an LDAP server, and periodically confirms its accounts. Idle without {@code quiesce.ldap.url}.
+ */
 @NullMarked
 package io.quiesce.access.ldap;
 

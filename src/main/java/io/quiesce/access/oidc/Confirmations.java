@@ -25,13 +25,13 @@ import org.springframework.security.oauth2.core.OAuth2RefreshToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
 
 /**
- * Asks the provider about each person again and again, by their refresh token. Any engine may do so.
+ * Periodically confirms each person with the provider, using their refresh token. Any engine may do so.
  *
  * <p>Only a valid answer renews an account. After any failure, the account lapses by itself.
  */
 final class Confirmations implements AutoCloseable {
 
-    /** Longer than the timeouts of one refresh. */
+    /** How long an engine reserves a token for refreshing. Exceeds the timeouts of one refresh. */
     private static final Duration RESERVED = Duration.ofMinutes(1);
 
     private static final int POLLS_PER_INTERVAL = 10;

@@ -50,7 +50,7 @@ record OidcSettings(
         }
     }
 
-    /** Whether secrets may be sent to this address: it has TLS, or is on this machine. */
+    /** Whether secrets may be sent to this address: it has TLS, or is on localhost. */
     static boolean isProtected(String address) {
         try {
             URI uri = new URI(address);

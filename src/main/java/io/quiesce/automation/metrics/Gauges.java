@@ -52,7 +52,7 @@ final class Gauges implements MultiCollector {
         this.clock = clock;
     }
 
-    /** Throws while the database is unavailable. A failed scrape is better than stale figures. */
+    /** Throws while the database is unavailable. A failed scrape is better than stale metrics. */
     @Override
     public MetricSnapshots collect() {
         Counts counts = counts();

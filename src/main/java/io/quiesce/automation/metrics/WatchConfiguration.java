@@ -53,8 +53,8 @@ class WatchConfiguration {
     }
 
     /**
-     * Reports whether this engine may act, as part of readiness. This also reveals an unreachable or full database,
-     * because each heartbeat writes to it. The check itself is cheap and never waits for a connection.
+     * Reports whether this engine may change hosts, as part of readiness. This also reveals an unreachable or full
+     * database, because each heartbeat writes to it. The check itself is cheap and never waits for a connection.
      */
     @Bean
     HealthIndicator engineHealthIndicator(Presence presence) {

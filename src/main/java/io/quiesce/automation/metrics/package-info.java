@@ -1,5 +1,6 @@
 /**
- * Provides a monitoring system with metrics that people act on, and reports whether this engine is alive and may act.
+ * Provides a monitoring system with metrics that people act on, and reports whether this engine is alive and may change
+ * hosts.
  *
  * <p>It changes nothing.
  *

@@ -88,7 +88,9 @@ public final class Alarm {
         alarms.open(cluster).ifPresent(alarm -> close(alarm, what, detail, Set.of(NoticeChannel.values())));
     }
 
-    /** Resolves the alarms whose run has ended. Sends no mail, because the end of a run has a notice of its own. */
+    /**
+     * Resolves the alarms whose run has ended. Sends no mail, because the end of a run has a notification of its own.
+     */
     void resolveEnded() {
         for (String cluster : alarms.clustersWithEndedRun()) {
             alarms.open(cluster)

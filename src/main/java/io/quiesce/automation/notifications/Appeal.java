@@ -50,7 +50,7 @@ public final class Appeal implements SealAudience {
      * Queues the message. {@link Delivery} sends it shortly afterwards.
      *
      * @param subject the unique key of the question, at most 64 characters
-     * @param group the role that may answer, which the groups of the clusters narrow
+     * @param group the group that may answer, unless the clusters name groups of their own
      * @param question one sentence that does not name the cluster
      * @param page the page on which people answer, such as {@code runs}
      */
@@ -67,7 +67,7 @@ public final class Appeal implements SealAudience {
         outbox.queue(matter, receivers.toAsk(ofClusters, List.of(group)), notice);
     }
 
-    /** Queues news for those of the groups that have an address, unless this subject was told before. */
+    /** Queues a message for those of the groups that have an address. Each subject is sent only once. */
     @Override
     public void tell(String subject, List<String> groups, String what, String detail, String page) {
         if (groups.stream().anyMatch(this::reaches)) {

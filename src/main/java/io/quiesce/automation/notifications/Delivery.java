@@ -30,8 +30,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Sends the queued notices on background threads. Each receiver gets one message at a time, on a separate thread. A
- * receiver that hangs therefore delays no other receiver.
+ * Sends the queued notifications on background threads. Each receiver gets one message at a time, on a separate thread.
+ * A receiver that hangs therefore delays no other receiver.
  */
 @Component
 final class Delivery implements DisposableBean {
@@ -98,7 +98,7 @@ final class Delivery implements DisposableBean {
                             notice -> receivers.webhook(notice.route()), LinkedHashMap::new, Collectors.toList()));
             due.forEach(this::sendUnlessBusy);
         } catch (RuntimeException e) {
-            // work.Chores already logs a database outage, once
+            // run.execution already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("delivering notifications failed and will be retried: {}", e.toString());
             }

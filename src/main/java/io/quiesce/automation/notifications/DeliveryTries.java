@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tries to send queued notices, and records the result of each try in the queue and in the run. */
+/** Tries to send queued notifications, and records the result of each try in the queue and in the run. */
 @Component
 final class DeliveryTries {
 
@@ -52,7 +52,7 @@ final class DeliveryTries {
     }
 
     /**
-     * Sends in order until one notice fails. The rest would fail too, and wait for the next poll.
+     * Sends in order until one notification fails. The rest would fail too, and wait for the next poll.
      *
      * @return how long the server asked to be left alone; zero if it did not ask
      */
@@ -111,7 +111,7 @@ final class DeliveryTries {
         return Wording.withFullStop(Wording.sentence(queued.notice()));
     }
 
-    /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */
+    /** Adds a note to the run's transcript. Some notifications, such as alarms, may have no run. */
     private void note(QueuedNotice queued, String text) {
         if (!queued.notice().run().isEmpty()) {
             transcript.note(queued.notice().run(), text);

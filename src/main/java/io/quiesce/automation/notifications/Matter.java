@@ -4,7 +4,8 @@ import io.quiesce.automation.notifications.message.NoticeKind;
 import java.time.Instant;
 
 /**
- * One thing that people are told about, such as a question or an incident.
+ * The notifications about one subject, such as a question or an incident: the first message, the reminders and the
+ * all-clear.
  *
  * @param subject the id of the task, the incident, the piece of work or the run, or a key chosen by the caller
  * @param timesTold how often people were notified

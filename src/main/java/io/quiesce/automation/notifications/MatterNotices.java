@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Writes the notice about a question, a stuck step or the end of a run, and decides which groups get it. */
+/** Writes the notification about a question, a stuck step or the end of a run, and decides which groups get it. */
 @Component
 final class MatterNotices {
 
@@ -49,7 +49,7 @@ final class MatterNotices {
         this.rules = rules;
     }
 
-    /** A notice, and the groups that it is for. */
+    /** A notification, and the groups that it is for. */
     record Addressed(Notice notice, Set<String> groups) {}
 
     /** Returns empty if the run is no longer stored, or if the question was just answered. */
@@ -88,7 +88,7 @@ final class MatterNotices {
         return new Addressed(notice, withDeputies(matter, receivers.toAsk(ofCluster, List.of(OPERATOR))));
     }
 
-    /** The end of a run goes to the operators and to every group that was sent a notice about the run. */
+    /** The end of a run goes to the operators and to every group that was sent a notification about the run. */
     private Addressed end(Matter matter, RunWording run, Instant now) {
         Set<String> groups = notices.toldGroups(matter.run());
         groups.add(OPERATOR);

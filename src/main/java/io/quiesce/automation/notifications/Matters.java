@@ -12,7 +12,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Follows each matter from its first notice through its reminders to the all-clear. */
+/** Follows each notification thread from its first message through its reminders to the all-clear. */
 @Component
 final class Matters {
 
@@ -50,20 +50,23 @@ final class Matters {
         this.clock = clock;
     }
 
-    /** Records new matters, closes those that are over, and queues the notices that are due. */
+    /** Records new threads, closes those that are over, and queues the notifications that are due. */
     void poll() {
         Instant now = Instant.now(clock);
         rows.recordNew(now);
         rows.gone().forEach(matter -> transaction.executeWithoutResult(status -> close(matter, ending(matter), now)));
         transaction.executeWithoutResult(status -> alarm.resolveEnded());
         due(now).forEach(matter -> {
-            // Build the notice before the transaction, because an unreadable form would cause a rollback.
+            // Build the notification before the transaction, because an unreadable form would cause a rollback.
             Optional<Addressed> addressed = drafts.about(matter, now);
             transaction.executeWithoutResult(status -> tell(matter, addressed, now));
         });
     }
 
-    /** Holds back questions that may need no person. Reads those second, so that a new question cannot slip through. */
+    /**
+     * Returns the due threads, but holds back questions that Quiesce may answer itself. It reads those questions last,
+     * so that one which is created between the two queries cannot slip through.
+     */
     private List<Matter> due(Instant now) {
         List<Matter> due = rows.due(now);
         Set<String> pending = due.isEmpty() ? Set.of() : automaticAnswers.pendingTasks();

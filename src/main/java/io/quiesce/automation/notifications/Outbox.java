@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Queues notices in the caller's transaction. {@link Delivery} sends them shortly afterwards. */
+/** Queues notifications in the caller's transaction. {@link Delivery} sends them shortly afterwards. */
 @Component
 final class Outbox {
 
@@ -35,7 +35,7 @@ final class Outbox {
         rows.insert(matter, route, notice);
     }
 
-    /** Tells the webhooks that were called about a matter that it is over. Sends no mail. */
+    /** Queues an all-clear for each webhook that was called in this thread. Sends no mail. */
     void queueAllClear(Matter matter, String how, Instant now) {
         Set<String> called = rows.calledGroups(matter);
         Optional<Notice> last = rows.last(matter);

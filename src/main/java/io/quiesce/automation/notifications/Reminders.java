@@ -8,16 +8,16 @@ final class Reminders {
 
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
-    /** The number of notices about a matter that go out before the deputies are included. */
+    /** The number of notifications in a thread that go out before the deputies are included. */
     private static final int WITHOUT_DEPUTY = 2;
 
     private Reminders() {}
 
     /**
-     * Returns the time of the next reminder. Each pause doubles the matter's age, but lasts a day at most.
+     * Returns the time of the next reminder. Each pause doubles the thread's age, but lasts a day at most.
      *
-     * @param since when the matter arose
-     * @param first the age of the matter at the first reminder
+     * @param since when the notification thread began
+     * @param first the age of the thread at the first reminder
      */
     static Instant next(Instant since, Instant now, Duration first) {
         Duration age = first;

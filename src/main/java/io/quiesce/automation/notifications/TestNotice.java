@@ -16,7 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
 
-/** Sends a notice to every group, so that an administrator can check delivery. Stores nothing and does not retry. */
+/**
+ * Sends a notification to every group, so that an administrator can check delivery. Stores nothing and does not retry.
+ */
 @Component
 public final class TestNotice {
 

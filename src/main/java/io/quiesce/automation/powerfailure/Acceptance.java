@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Says which findings of a shutdown's plan an approval in advance leaves to a person. Thread-safe. */
+/** Decides which findings in a shutdown's plan an approval in advance cannot accept. Thread-safe. */
 @Component
 final class Acceptance {
 
@@ -37,7 +37,10 @@ final class Acceptance {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The merged plan of a site no longer tells which check warned, so go-on accepts nothing there. */
+    /**
+     * Returns the findings that need a person. For a site, {@code go-on} accepts no warnings, because the merged plan
+     * no longer shows which check raised them.
+     */
     List<Finding> obstacles(Approval approval, String cluster, StoredPlan plan) {
         Predicate<Finding> isAccepted = inventory
                 .cluster(cluster)
@@ -51,7 +54,11 @@ final class Acceptance {
                 .toList();
     }
 
-    /** @param dataChecks file names of scripts */
+    /**
+     * Matches the warnings that {@code go-on} accepts: those that are not about data.
+     *
+     * @param dataChecks the file names of the check scripts whose warnings are about data
+     */
     static Predicate<Finding> acceptedWithGoOn(
             Set<String> dataWarnings, List<String> dataChecks, List<RecordedCheck> checks) {
         List<Finding> ofDataChecks = checks.stream()

@@ -114,7 +114,7 @@ public record Approval(
      * Describes the parts of a plan that the approval does not cover.
      *
      * @param backendToo whether the plan powers the backend nodes off
-     * @param findings those that {@link Acceptance} has left
+     * @param findings the obstacles that {@link Acceptance} has found
      * @return a sentence; empty if the approval covers the plan
      */
     Optional<String> missing(boolean backendToo, List<Finding> findings) {

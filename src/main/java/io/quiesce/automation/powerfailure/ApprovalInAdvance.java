@@ -57,14 +57,14 @@ final class ApprovalInAdvance implements StandingApproval {
         this.failures = failures;
     }
 
-    /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
+    /** Takes row locks, so power reports and a withdrawal of the approval wait until the caller's transaction ends. */
     @Override
     public Optional<Grant> covering(String runId) {
         runs.of(runId).ifPresent(link -> failures.lock(link.cluster()));
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
     }
 
-    /** Ignores the age of the report: the first tiers of a site may take longer than it stays fresh. */
+    /** Ignores the age of the report, because the first tiers of a site may take longer than a report stays fresh. */
     @Override
     public boolean isOfTwoPeople(String runId, String person) {
         return battery.driving(runId).stream()
@@ -106,7 +106,9 @@ final class ApprovalInAdvance implements StandingApproval {
         return new NotCovered(refusal.orElseThrow());
     }
 
-    /** A shutdown that has begun on a fresh report is finished, although that takes longer than it stays fresh. */
+    /**
+     * Whether a plan was already approved for this failure. Such a shutdown continues even if the report grows stale.
+     */
     private boolean hasBegun(PowerFailure failure) {
         return runs.of(failure).stream()
                 .anyMatch(link ->

@@ -34,7 +34,7 @@ public final class ApprovalRequests {
         this.audit = audit;
     }
 
-    /** Whether the approvers have an address for notices. If not, the requester has to tell them. */
+    /** Whether the approvers have an address for notifications. If not, the requester has to tell them. */
     public boolean areTold() {
         return appeal.reaches(Approval.APPROVER);
     }
@@ -67,7 +67,7 @@ public final class ApprovalRequests {
         });
     }
 
-    /** False if the approval has changed since the person looked at it. */
+    /** Returns false if the request has changed since the person read it. */
     public boolean approve(long no, String person) {
         return Boolean.TRUE.equals(
                 transaction.execute(status -> closeIf(approvals.approve(no, person), no, person, "Approved")));
@@ -87,7 +87,7 @@ public final class ApprovalRequests {
                 transaction.executeWithoutResult(status -> appeal.close(subject(no), "The request has expired."));
             }
         } catch (RuntimeException e) {
-            // the package work already logs a database outage, once
+            // run.execution already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("closing expired requests failed and will be retried: {}", e.toString());
             }

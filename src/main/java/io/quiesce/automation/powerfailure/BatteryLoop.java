@@ -23,7 +23,10 @@ final class BatteryLoop {
     private static final Duration PROBE_LATER_EVERY = Duration.ofMinutes(1);
     private static final int MAX_MOVES = 50;
 
-    /** Keeps a report and the timer from probing the same hosts. The database keeps engines apart. */
+    /**
+     * One monitor per cluster or site, so that a report and the timer do not probe the same hosts at once. Different
+     * engines are coordinated through the database.
+     */
     private final Map<String, Object> monitors = new ConcurrentHashMap<>();
 
     private final PowerFailureRows failures;
@@ -63,7 +66,7 @@ final class BatteryLoop {
                 .toList();
     }
 
-    /** Returns the answer to a report; empty if there is nothing to do, or if other engines kept coming in between. */
+    /** Returns the response to a report; empty if there is nothing to do, or if other engines won every race. */
     Optional<PowerReportOutcome> run(String name, boolean isReport) {
         synchronized (monitors.computeIfAbsent(name, any -> new Object())) {
             return repeatMoves(name, isReport);
@@ -82,7 +85,7 @@ final class BatteryLoop {
             Situation facts = situations.of(failure);
             BatteryMove move = BatteryPolicy.next(facts);
             boolean waits = move.kind() == Kind.WAIT && !failure.isSettled();
-            // only a wait may rest on an earlier probe, or on one during which the shutdown has ended
+            // every move but a wait needs a new probe, and another if the shutdown ended during that probe
             boolean isStale = probed == null || !probed.ended().equals(facts.ended());
             if (isStale && failure.isOngoing(facts.now()) && (isReport || !waits || isProbeDue(facts))) {
                 probe(facts);

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@link BatteryPolicy} has decided.
+ * The next action during a power failure, as {@link BatteryPolicy} has decided it.
  *
  * @param run the run that it concerns; empty if there is none
- * @param answer what a report is told; empty if the next move says that
+ * @param answer the response to the power report; empty if a later move supplies it
  */
 record BatteryMove(
         Kind kind, String run, Optional<Question> question, List<Target> hosts, Optional<PowerReportOutcome> answer) {
@@ -20,7 +20,7 @@ record BatteryMove(
         WAIT,
         /** Does nothing more until the next report. */
         DONE,
-        /** Like {@link #DONE}, and nothing more is approved or left out. */
+        /** The power may be back. Like {@link #DONE}, but also stops approving plans and leaving hosts out. */
         DOUBT,
         /** Counts the last report as the first of a new failure. */
         NEW_FAILURE,
@@ -33,7 +33,7 @@ record BatteryMove(
         PLAN_AFRESH,
         LEAVE_OUT,
         RETRY,
-        /** Gives the cluster of a host that was left out another turn in the run of its site. */
+        /** In a site's shutdown, repeats the shutdown of a cluster for a host that was left out. */
         REPEAT_TURN,
         TELL_PEOPLE;
 

@@ -18,7 +18,10 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Makes a move in one transaction, and only if no report and no other engine has come in between. */
+/**
+ * Executes a {@link BatteryMove} in one transaction, unless a report or another engine has changed the power failure
+ * since it was read.
+ */
 @Component
 final class BatteryMoves {
 
@@ -61,7 +64,10 @@ final class BatteryMoves {
         this.transaction = transaction;
     }
 
-    /** Returns the move as it was made; empty if the facts are outdated. A move that fails is left to people. */
+    /**
+     * Returns the move that was actually made; empty if the facts are outdated. A move that fails becomes an alarm or a
+     * refusal, so that people take over.
+     */
     Optional<BatteryMove> make(BatteryMove move, Situation facts) {
         try {
             return transaction.execute(

@@ -30,21 +30,24 @@ import java.util.stream.Stream;
 /** Decides the next move during a power failure. Pure: {@link BatteryLoop} gathers the facts and applies the move. */
 final class BatteryPolicy {
 
-    /** An older report begins no shutdown without a person, and is not believed after a restart of Quiesce. */
+    /**
+     * The maximum age at which a report can start an unattended shutdown. If the last report is older when Quiesce
+     * starts, the failure is in doubt.
+     */
     static final Duration FRESH = Duration.ofMinutes(30);
 
-    /** How long a run may take to put its node back, or to finish a change. */
+    /** How long a run that must yield to the shutdown may take to restore its node, or to finish a change. */
     private static final Duration GRACE = Duration.ofMinutes(5);
 
-    /** A plan is made again at most this often, and a report within this time of the last one raises no alarm. */
+    /** The minimum interval between two plans. A report that follows the previous one sooner raises no new alarm. */
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /** A live host may miss a probe or two. */
+    /** How long a host must be silent to count as dead. A live host may miss a probe or two. */
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
     private static final Duration SILENCE_OF_CLUSTER = Duration.ofMinutes(2);
 
-    /** Limits the new runs that a BMC causes by answering only now and then. */
+    /** Limits how often an intermittent BMC can cause a new run with a new plan. */
     private static final int MAX_REPLACED_FOR_BMC = 3;
 
     static final String OVER = "The power was reported back. This report repeats an earlier one, and is ignored.";
@@ -108,7 +111,10 @@ final class BatteryPolicy {
         return hosts.stream().filter(test).map(host -> host.target().cluster()).collect(Collectors.toSet());
     }
 
-    /** Only Quiesce's own plan is rejected. An approved shutdown goes on. */
+    /**
+     * Once the failure is over, rejects the waiting plan of a shutdown that Quiesce started. A shutdown that is
+     * approved, or that a person started, continues.
+     */
     private BatteryMove whenOver() {
         Optional<String> own = facts.running()
                 .filter(run -> run.isOwn() && run.stage() == Stage.UNAPPROVED)
@@ -128,7 +134,10 @@ final class BatteryPolicy {
         return clearWay().or(() -> ifOff("", host -> host.seen().isProvedOff())).orElse(Kind.START.of(""));
     }
 
-    /** Without an approval in advance no run is ended. A site does not wait for the runs of its clusters. */
+    /**
+     * Ends the runs that hold a lock which the shutdown needs, and waits for them. This needs an approval in advance.
+     * The shutdown of a site starts without waiting for runs on its individual clusters.
+     */
     private Optional<BatteryMove> clearWay() {
         List<Holder> holders = facts.approval().isPresent() ? facts.holders() : List.of();
         return holders.stream()
@@ -141,7 +150,10 @@ final class BatteryPolicy {
                         .findFirst());
     }
 
-    /** A run that yields may still be switching a host on. */
+    /**
+     * Reports the cluster as off if all its hosts to shut down are off. Does not while a run is still yielding, because
+     * that run may be powering a host on.
+     */
     private Optional<BatteryMove> ifOff(String run, Predicate<Host> isOff) {
         List<Host> going = facts.hosts(host -> host.seen().goesOff());
         return going.isEmpty()
@@ -180,7 +192,10 @@ final class BatteryPolicy {
                 .orElseGet(() -> progress(Kind.WAIT, shutdown, "A shutdown is already in progress."));
     }
 
-    /** The battery has run out under this shutdown, and none of the hosts that it works on has stayed up. */
+    /**
+     * Whether the battery ran out during this shutdown: a cluster has booted since it began, and none of the hosts that
+     * it works on has stayed up.
+     */
     private boolean isOutdated(Shutdown shutdown) {
         return hasClusterBooted(seen, shutdown.since())
                 && facts.hosts(host -> host.part().isWorkedOn() && host.seen().isUpSince(shutdown.since()))
@@ -198,7 +213,10 @@ final class BatteryPolicy {
                 .findFirst();
     }
 
-    /** If nothing is heard of a whole cluster, it may be the network that has failed. */
+    /**
+     * Whether a silent host counts as dead. If its whole cluster is silent, the network may have failed instead. The
+     * host then counts only after a longer timeout, if its BMC is silent too and another cluster responds.
+     */
     private boolean isDead(WatchedHost host) {
         Set<String> heard = clustersOf(seen, other -> other.answers() || other.isProvedOff());
         Duration timeout = host.sighting().isThrottled() ? Sighting.THROTTLE_TIMEOUT : SILENCE;
@@ -229,7 +247,10 @@ final class BatteryPolicy {
         return mayReplace && task.isTold() && mayHaveImproved(plan, shutdown) ? Kind.PLAN_AFRESH : byPeople;
     }
 
-    /** A management network is often slow just after the switch to battery. */
+    /**
+     * Whether a new plan might pass where this one did not. For example, BMCs may answer now: a management network is
+     * often slow just after the switch to battery.
+     */
     private boolean mayHaveImproved(WaitingPlan plan, Shutdown shutdown) {
         Instant due = plan.madeAt().plus(PAUSE);
         boolean bmcsAnswer = !plan.silentBmcs().isEmpty()
@@ -259,7 +280,7 @@ final class BatteryPolicy {
                 : move.saying(facts, running, text, isUnapproved || !leftOn().isEmpty());
     }
 
-    /** Once a shutdown has ended, only the hosts that it left out go down without a new report. */
+    /** Decides what follows an ended shutdown. Without a new report, only hosts that it left out are shut down. */
     private BatteryMove after(Shutdown last) {
         String run = last.run();
         boolean isComingUp = seen.stream().anyMatch(host -> host.hasUnexplainedBoot(failure.reportedAt()));
@@ -275,7 +296,7 @@ final class BatteryPolicy {
         if (leftOn().stream().anyMatch(host -> !host.seen().isPatching())) {
             return clearWay().orElse(Kind.START.of(""));
         }
-        // without a BMC's word, silence counts only for the hosts that were told to go off
+        // unless its BMC confirms it, a silent host counts as off only if it was told to power off
         return clearWay()
                 .filter(any -> isReportedAgain)
                 .or(() -> ifOff(
@@ -307,7 +328,10 @@ final class BatteryPolicy {
         return hosts.stream().map(host -> host.seen().target()).toList();
     }
 
-    /** What {@link Kind#END_RUN} does now. A skip lets the run put its node back without a patch or reboot. */
+    /**
+     * The next step in ending a run for {@link Kind#END_RUN}. A skip lets the run restore its node without a patch or
+     * reboot.
+     */
     enum Yield {
         WAIT,
         SKIP,
@@ -315,7 +339,7 @@ final class BatteryPolicy {
     }
 
     /**
-     * A run that has to yield, or one child of it.
+     * The state of a run that must end to make way for the shutdown, or of one of its child runs.
      *
      * @param isOnNode whether the run is about single nodes, and not about the whole cluster
      * @param isChanging whether one of its changes has not been seen to end
@@ -336,7 +360,7 @@ final class BatteryPolicy {
             return Yield.ABORT;
         }
         if (worker.isRefused()) {
-            // a yielding run stays refused when the power is back, so a retry cannot help
+            // a yielding run's disruptions are refused even after the power is back, so a retry cannot help
             return worker.reboots() ? Yield.SKIP : Yield.ABORT;
         }
         // nobody may be there to answer

@@ -15,7 +15,10 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Does what a power failure needs between two reports. Probes may block for seconds, so it has threads of its own. */
+/**
+ * Runs the {@link BatteryLoop} between reports, and starts the checks of approvals in advance. Probes may block for
+ * seconds, so it has its own threads.
+ */
 @Component
 final class BatteryPoll implements DisposableBean {
 

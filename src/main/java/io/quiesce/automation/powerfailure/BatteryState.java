@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Answers the steps from the stored reports and approvals. It must not depend on the engine, which needs the steps. */
+/**
+ * Tells steps about power failures, from the stored reports and approvals. It must not depend on the engine, because
+ * the engine depends on the steps.
+ */
 @Component
 final class BatteryState implements Battery {
 
@@ -81,7 +84,10 @@ final class BatteryState implements Battery {
                 && !BatteryPolicy.isInDoubt(failure, watch.since(), watch.lastSeen(failure.cluster()));
     }
 
-    /** Whether the failure lasts. After a restart, this engine knows that only from a new report or from the hosts. */
+    /**
+     * Whether the power is known to be still out. After a restart, this engine first needs a new report or a probe of
+     * the hosts.
+     */
     boolean isCertain(String name) {
         return failures.of(name)
                 .filter(this::lasts)

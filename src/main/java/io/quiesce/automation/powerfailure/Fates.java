@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/** Reads from the plan-only run of a shutdown what an approval in advance would do with it. */
+/** Predicts from a shutdown's plan-only run whether each cluster would shut down unattended in a power failure. */
 @Component
 final class Fates {
 
@@ -78,7 +78,7 @@ final class Fates {
                 : new Fate(cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
     }
 
-    /** @param passing the warnings that an earlier tier will have removed */
+    /** @param passing the warnings that will be gone once the earlier tiers of the site have shut down */
     private Fate ofCluster(String cluster, StoredPlan plan, List<Finding> passing, Approval approval) {
         Predicate<Finding> stays = finding -> passing.stream().noneMatch(gone -> gone.covers(finding));
         List<Finding> obstacles = acceptance.obstacles(approval, cluster, plan).stream()

@@ -3,7 +3,7 @@ package io.quiesce.automation.powerfailure;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What two people have decided for a plan that has more than notes. */
+/** What an approval in advance does if the shutdown's plan has warnings or is blocked. */
 public enum IfNotReady {
     /** A warning or a block waits for a person. */
     ASK("ask", "If the plan has warnings or is blocked, the shutdown waits for an answer."),

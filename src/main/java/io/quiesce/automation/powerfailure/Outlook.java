@@ -22,7 +22,11 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
         }
     }
 
-    /** @param why may be empty */
+    /**
+     * The prediction for one cluster.
+     *
+     * @param why may be empty
+     */
     public record Fate(String cluster, Course course, String why) {
 
         public boolean waits() {
@@ -39,9 +43,9 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
     }
 
     /**
-     * Adds what the clusters of a site mean for each other.
+     * Adjusts the predictions for a site, in which a cluster that waits for an answer holds up others.
      *
-     * @param tiers the fate that each cluster would have alone
+     * @param tiers the prediction that each cluster would have alone
      */
     static List<Fate> inSite(List<List<Fate>> tiers, boolean goesOn, boolean hasBattery) {
         List<Fate> fates = new ArrayList<>();

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Checks what each approval in advance would do now, and tells people when more clusters would wait for them. */
+/**
+ * Regularly predicts what a power failure would do to each cluster or site that is approved in advance. Notifies people
+ * when a further cluster would wait for an answer.
+ */
 @Component
 public final class Outlooks implements ReadOnlyRunOver {
 
@@ -136,7 +139,10 @@ public final class Outlooks implements ReadOnlyRunOver {
         }
     }
 
-    /** Any other plan-only run, such as that of a schedule, may have found news, so the next check follows it. */
+    /**
+     * Stores the result of our own check. Any other plan-only run, such as a scheduled one, may have found something
+     * new, and therefore makes the next check due.
+     */
     @Override
     public void over(ReadOnlyRun run) {
         String name = run.lease().cluster();

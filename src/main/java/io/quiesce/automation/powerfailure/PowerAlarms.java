@@ -61,7 +61,10 @@ final class PowerAlarms {
         alarm.raise(run + "-" + failure.reportedAt().toEpochMilli(), run, failure.cluster(), ON_ITS_WAY, "");
     }
 
-    /** Is raised again after a new report, because the people alerted an hour ago may have gone home. */
+    /**
+     * Raises an alarm for an open question. A new report raises it again, because the people who were alerted an hour
+     * ago may have gone home.
+     */
     void shutdownAsks(Situation.Question question, PowerFailure failure) {
         OpenTask task = question.task();
         String sentence = forms.of(task.id(), "", List.of())
@@ -76,7 +79,9 @@ final class PowerAlarms {
         alarm.raise(key, task.run(), failure.cluster(), what, task.isPlan() ? question.cause() : "");
     }
 
-    /** Says nothing after the end of a shutdown, when hosts are expected to boot. */
+    /**
+     * Warns that the power may be back. Raises no alarm after a shutdown has ended, when hosts are expected to boot.
+     */
     void failureIsInDoubt(String run, PowerFailure failure, boolean hasEnded) {
         String why = BatteryPolicy.IN_DOUBT + " Automatic approval is suspended until the next report.";
         if (!run.isEmpty()) {
@@ -87,7 +92,10 @@ final class PowerAlarms {
         }
     }
 
-    /** Passes on an answer that no run tells about. Has a transaction of its own. */
+    /**
+     * Announces the outcomes that no run would announce: the report was ignored, the site is already shutting down, or
+     * the shutdown cannot begin. Uses its own transaction.
+     */
     void answered(PowerFailure failure, PowerReportOutcome outcome, boolean isOfSite) {
         String cluster = failure.cluster();
         String why = outcome.text();

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportedAt when it was last reported
  * @param refusedAt when the last report was refused for some cluster; null if it was not
  * @param backAt when the power came back; null until that is reported
+ * @param isInDoubt whether the power may be back although nobody has reported that
  * @param isSettled whether nothing is left to do until the next report
  * @param version grows with each report and each move
  */
@@ -34,7 +35,7 @@ record PowerFailure(
 
     private static final Duration RETRY_TOLERANCE = Duration.ofSeconds(5);
 
-    /** Whether it is not over. It may be in doubt. */
+    /** Whether the failure has neither been reported over nor expired. It may still be in doubt. */
     boolean isOngoing(Instant now) {
         return backAt == null && now.isBefore(reportedAt.plus(MAX_SILENCE));
     }

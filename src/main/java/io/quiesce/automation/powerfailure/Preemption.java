@@ -29,7 +29,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Ends the runs that have to yield, as {@link BatteryPolicy#howToEnd} says. Safe to repeat, on any engine. */
+/**
+ * Ends the runs that must yield their cluster lock to a power-failure shutdown, as {@link BatteryPolicy#howToEnd}
+ * decides. Safe to repeat, on any engine.
+ */
 @Component
 final class Preemption {
 
@@ -78,7 +81,7 @@ final class Preemption {
         this.clock = clock;
     }
 
-    /** Works in the caller's transaction. */
+    /** Marks the run as yielding, so that it begins no further disruption. Uses the caller's transaction. */
     void begin(String run, PowerFailure failure) {
         runs.addYielding(run, failure);
         leases.stopLending(run);
@@ -160,7 +163,10 @@ final class Preemption {
         return battery.isCertain(each.reported());
     }
 
-    /** No administrator may be there to look. The open changes still keep a node with a running command on. */
+    /**
+     * Releases the lock of an ended run whose effect is unknown, because no administrator may be there to do so. A
+     * command that may still be running remains an open change, which keeps the shutdown from powering off its node.
+     */
     private void release(String run, Yielding each) {
         String why = "Power failure: the shutdown begins with the changes of this run still in effect.";
         transaction.executeWithoutResult(status -> {

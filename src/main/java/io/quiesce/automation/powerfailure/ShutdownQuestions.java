@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Reads what a shutdown and the runs of its clusters ask. */
+/** Reads the open questions of a shutdown and of its child runs. */
 @Component
 final class ShutdownQuestions {
 
@@ -87,7 +87,10 @@ final class ShutdownQuestions {
         return new Question(task, lease.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), false);
     }
 
-    /** The plan of a site merges its findings, so the hosts come from the plans of its clusters. */
+    /**
+     * Returns the hosts whose BMC did not answer, if that is the plan's only obstacle. A site's plan merges its
+     * findings, so its hosts are taken from the plans of its clusters.
+     */
     private List<Target> silentBmcs(Lease lease) {
         boolean hasOtherObstacle = findings(lease.runId())
                 .anyMatch(finding -> finding.countsOnBattery()

@@ -67,7 +67,10 @@ final class ShutdownRuns {
         this.onBehalf = onBehalf;
     }
 
-    /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
+    /**
+     * Returns the clusters and sites that can shut down unattended: their shutdown runbook has a plan, and needs no
+     * start variables beyond the standard ones.
+     */
     List<String> clusters() {
         Map<Version, Boolean> unattended = new HashMap<>();
         return inventory.clustersAndSites().stream()
@@ -110,7 +113,10 @@ final class ShutdownRuns {
                 .toList();
     }
 
-    /** Whether it is an approved shutdown. A user's copy of one has an id that begins like the original's. */
+    /**
+     * Whether an approved, active shutdown holds this lock. A user's copy of the runbook counts if its id starts with
+     * the original's.
+     */
     boolean isUnderWay(Lease holder) {
         return inventory
                         .clusterOrSite(holder.cluster())
@@ -125,7 +131,10 @@ final class ShutdownRuns {
         return plans.of(run).map(StoredPlan::approvedBy).isPresent();
     }
 
-    /** Returns the shutdown of a site that will take this cluster down: one that is approved, or that a failure drives. */
+    /**
+     * Returns the site shutdown that will take this cluster down. It must be approved, or belong to an ongoing power
+     * failure.
+     */
     Optional<String> ofSite(String cluster) {
         return inventory.sites().stream()
                 .filter(site -> site.clusters().contains(cluster))

@@ -39,7 +39,7 @@ record Situation(
     }
 
     /**
-     * @param isOfSite whether the run is that of the reported cluster's site
+     * @param isOfSite whether the run shuts down the whole site to which the reported cluster belongs
      * @param since when it started or, if it is over, when it ended
      */
     record Shutdown(String run, Stage stage, boolean isOfSite, Instant since, Optional<Link> link) {
@@ -58,7 +58,7 @@ record Situation(
 
     /**
      * @param cause a sentence for people
-     * @param isAboutLeftOut whether a step has failed that began before a host was left out of its run
+     * @param isAboutLeftOut whether the failed step began before a host was left out, so that a retry may succeed
      */
     record Question(OpenTask task, String cluster, String cause, Optional<WaitingPlan> plan, boolean isAboutLeftOut) {}
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.ManagementService;
 import org.springframework.stereotype.Component;
 
-/** Turns the ends of scheduled plan-only runs into readiness, and tells people when an answer changes. */
+/** Stores the results of scheduled plan-only runs as readiness, and notifies people when a result changes. */
 @Component
 final class ReadinessAnswers implements ReadOnlyRunOver {
 
@@ -52,7 +52,10 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
         this.times = times;
     }
 
-    /** A plan that was made during maintenance says nothing about readiness, so it is ignored. A series answers for its children. */
+    /**
+     * Ignores a plan that was made during maintenance, which says nothing about readiness. Also ignores child runs,
+     * because the result of their series covers them.
+     */
     @Override
     public void over(ReadOnlyRun run) {
         Answer answer = run.answer();
@@ -79,7 +82,10 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
                 .anyMatch(each -> leases.of(each).isPresent());
     }
 
-    /** This is no finding of the plan: there it would keep a shutdown waiting for a person while the battery runs down. */
+    /**
+     * Warns if the last shutdown took longer than the battery lasts. This is deliberately not a finding of the plan,
+     * where it would keep a shutdown waiting for a person while the battery runs down.
+     */
     private Optional<String> batteryWarning(Subject subject) {
         return inventory
                 .clusterOrSite(subject.cluster())
@@ -97,7 +103,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
 
     private void keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId) {
         Optional<Answer> before = readinesses.keep(subject, byTimer, answer, reason, runId, clock.instant());
-        // a first answer is news only if it is bad
+        // a first result is announced only if it is bad
         if (answer != before.orElse(Answer.READY)) {
             String about = subject.node().isEmpty() ? subject.runbook() : subject.runbook() + " for " + subject.node();
             String was = before.map(earlier -> "Previously: %s. ".formatted(earlier.label()))

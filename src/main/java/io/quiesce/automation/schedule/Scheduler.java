@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Starts the runs that the inventory's schedules have made due. Every engine does so, and the database decides which
  * one starts a run. An entry stays due while its last run is active or its cluster is locked. It then runs once,
- * however many of its times have passed, also while no engine ran.
+ * however many scheduled times it has missed, including those while no engine was running.
  */
 @Component
 public final class Scheduler {
@@ -74,7 +74,7 @@ public final class Scheduler {
         this.status = status;
     }
 
-    /** @param start is given the claim, which returns false if another engine was faster */
+    /** @param start starts the run. Its argument claims the entry, and returns false if another engine was faster */
     private record Entry(Subject subject, Timing timing, Consumer<BooleanSupplier> start) {}
 
     @Scheduled(initialDelay = 5_000, fixedDelay = 5_000)
@@ -86,7 +86,7 @@ public final class Scheduler {
         try {
             startWhatIsDue();
         } catch (RuntimeException e) {
-            // the work package already logs a database outage once
+            // run.execution already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 throw e;
             }

@@ -6,7 +6,7 @@ import io.quiesce.run.lease.ReadOnlyRun;
 import java.util.List;
 
 /**
- * What an entry of a schedule is about. At most one scheduled run is active for it.
+ * Identifies a schedule entry. At most one scheduled run is active for each.
  *
  * @param node empty for the whole cluster
  */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The silence of one node. Pure.
+ * The Alertmanager silence of one node. Pure.
  *
  * @param runId the run that has the node out of service, or has shut it down
  * @param id Alertmanager's id; empty until it has accepted the silence
@@ -15,7 +15,7 @@ record Silence(String cluster, String node, String runId, String id, Instant end
     /** What the run is doing. */
     enum Run {
         WORKS,
-        /** For a person: at a question, or because a step has broken. */
+        /** The run waits for a person, at a question or a stuck step. */
         WAITS,
         IS_OVER
     }

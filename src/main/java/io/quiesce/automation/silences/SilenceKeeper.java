@@ -123,7 +123,7 @@ final class SilenceKeeper implements AutoCloseable {
         Set<String> waiting = all.isEmpty() ? Set.of() : rows.runsThatWait();
         Map<String, Set<String>> shutDown = new HashMap<>();
         for (Silence silence : all) {
-            // the lock comes first: a run marks a node as shut down before it ends
+            // read the lock first, because a run marks a node as shut down before it releases the lock
             Optional<Lease> run = runOf(silence);
             boolean isShutDown = (run.isEmpty()
                             ? seen.shutDown(silence.cluster())

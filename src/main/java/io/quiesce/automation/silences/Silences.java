@@ -55,7 +55,10 @@ public final class Silences {
         this.leases = leases;
     }
 
-    /** Returns the runner of the context, for one round of a step. */
+    /**
+     * Wraps the context's runner so that it silences the run's nodes before its first change. Use the result for one
+     * round of a step.
+     */
     public CommandRunner before(StepContext context) {
         // the clean-up of a deleted run has no diagram, and takes nothing out of service
         if (!keeper.isOn() || !leases.runExists(context.runId())) {
@@ -97,7 +100,10 @@ public final class Silences {
         }
     }
 
-    /** The steps of a stack in Java name no nodes in the diagram: they work on the run's node, or shut all down. */
+    /**
+     * Returns the nodes that the run takes out of service. The steps of a stack in Java name none in the diagram: they
+     * work on the run's node, or shut down the whole cluster.
+     */
     private List<Node> nodesOf(RunScope scope) {
         Lease lease = scope.lease();
         Set<String> names = new HashSet<>();

@@ -15,7 +15,10 @@ import io.quiesce.steps.clusterstate.RebootCensus;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Notes that a run which takes the lock needs a state after it, and turns each ended status run into a state. */
+/**
+ * Queues a status run to follow each run that takes the cluster lock. Stores the results of each ended status run as
+ * the cluster's state.
+ */
 @Component
 final class StateRecorder implements LockTaken, ReadOnlyRunOver {
 

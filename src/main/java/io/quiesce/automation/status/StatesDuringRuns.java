@@ -51,7 +51,7 @@ public final class StatesDuringRuns {
                 requestWhatIsDue();
             }
         } catch (RuntimeException e) {
-            // the work package already logs a database outage once
+            // run.execution already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 throw e;
             }
@@ -73,7 +73,7 @@ public final class StatesDuringRuns {
         }
     }
 
-    /** A plan has checks of its own. */
+    /** Whether a question was opened after this time. Approvals do not count, because a plan has its own checks. */
     private boolean asksSince(String cluster, Instant time) {
         return tasks
                 .createTaskQuery()

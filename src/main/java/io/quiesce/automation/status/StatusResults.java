@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Adds to the results of a status run what the run itself could not say. Pure. */
+/** Completes the check results of a status run, for example if it ended early or ran no check. Pure. */
 final class StatusResults {
 
     private static final String NAME = "Status run";
@@ -29,7 +29,10 @@ final class StatusResults {
         return all;
     }
 
-    /** Hosts that answer do not prove that storage works. A problem with them is still worth its own verdict. */
+    /**
+     * Adds a result which says that storage was not checked. It is unknown if all other checks are OK, because
+     * reachable hosts do not prove that storage works. Otherwise it is OK, so that the problems found decide the state.
+     */
     static List<CheckResult> ofGenericRun(String cluster, List<CheckResult> results, String missingRunbook) {
         boolean allOk = results.stream().allMatch(result -> result.status() == CheckStatus.OK);
         List<CheckResult> all = new ArrayList<>(results);
@@ -41,7 +44,7 @@ final class StatusResults {
         return all;
     }
 
-    /** A remedy that cannot be started would hide the next one. */
+    /** Removes remedies that cannot be started, because they would hide the next usable one. */
     static List<CheckResult> withRemediesThat(Predicate<Remedy> canStart, List<CheckResult> results) {
         return results.stream()
                 .map(result ->

@@ -74,7 +74,7 @@ public final class StatusRuns {
         this.clock = clock;
     }
 
-    /** What one status run of a cluster will answer. */
+    /** The ended runs and the request that one status run of a cluster will serve. */
     private record Due(String cluster, List<AfterRun> afterRuns, Optional<Request> request) {
 
         String person() {
@@ -97,14 +97,17 @@ public final class StatusRuns {
         try {
             startWhatIsDue();
         } catch (RuntimeException e) {
-            // the work package already logs a database outage once
+            // run.execution already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 throw e;
             }
         }
     }
 
-    /** A cluster has one status run at a time. One that is in progress began too early to answer what is due now. */
+    /**
+     * Starts at most one status run per cluster. If one is in progress, new requests wait for the next, because its
+     * results may predate them.
+     */
     public synchronized void startWhatIsDue() {
         List<AfterRun> afterRuns = queue.dueAfterRuns().stream()
                 .filter(run -> !leases.runExists(run.runId()))

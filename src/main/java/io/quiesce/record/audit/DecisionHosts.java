@@ -20,7 +20,8 @@ record DecisionHosts(Set<String> named, boolean coversRun) {
 
     /**
      * @param start the first event of the decision's run
-     * @param forced the objects of the request for force, each with its node; empty if there is none, or it is removed
+     * @param forced the objects of the request for force, each with its node; empty if there is none, or if the request
+     *     is no longer stored
      * @param hosts the hosts of the decision's cluster
      */
     static DecisionHosts of(AuditEntry decision, AuditEntry start, List<String> forced, Set<String> hosts) {

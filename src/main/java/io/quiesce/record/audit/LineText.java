@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Text as it stands in an event's JSON line. Seals cover these bytes, so no library's version may decide them. */
+/**
+ * Encodes text for an audit event's JSON line. Seals cover these exact bytes, so the encoding must not depend on a
+ * library's version.
+ */
 final class LineText {
 
     private static final String CUT = "…";
@@ -76,7 +79,7 @@ final class LineText {
         return kept.toString();
     }
 
-    /** Fits details in their order, until no room is left. */
+    /** Masks and shortens the details in order, and drops those that exceed the total size limit. */
     static Map<String, String> fitted(Map<String, String> details) {
         Map<String, String> kept = new TreeMap<>();
         int room = MAX_DETAILS_BYTES;

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Folds repeated events, so that no flood fills the database. Stored events never change, so repeats are counted in
- * memory, and a further event tells their number when the period is over. Thread-safe.
+ * Collapses repeated audit events, so that a flood cannot fill the database. Stored events never change, so repeats are
+ * counted in memory, and a summary event records their number at the end of the period. A source is one kind of event
+ * from one person. Thread-safe.
  */
 final class Repeats {
 
@@ -29,7 +30,7 @@ final class Repeats {
     /** Beyond this many names in a period, failed logins are counted with those that have no name. */
     static final int MAX_FAILED_NAMES = 30;
 
-    /** Once a day has this many events of failed logins, their periods last until the day is over. */
+    /** After this many recorded failed logins in a day, their periods are extended to the end of that day. */
     static final int MAX_FAILURES_PER_DAY = 500;
 
     private static final Duration DAY = Duration.ofDays(1);
@@ -77,7 +78,7 @@ final class Repeats {
         return true;
     }
 
-    /** Leaves an event to the summary of its period. */
+    /** Counts an event only for the summary of its period. */
     synchronized void countUnrecorded(AuditEvent event, Instant now) {
         Tally tally = tally(event, now);
         if (tally.unrecorded.containsKey(event) || tally.unrecorded.size() < tally.maxDifferent) {

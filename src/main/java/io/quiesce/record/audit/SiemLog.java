@@ -77,7 +77,7 @@ public final class SiemLog implements AutoCloseable {
         }
     }
 
-    /** Gives the waiting lines a few seconds. */
+    /** Waits up to three seconds for the queued lines to be written. */
     @Override
     public void close() {
         closing.countDown();

@@ -47,7 +47,9 @@ public final class Mask {
                 .orElseGet(() -> pattern.matcher(text).replaceAll(match -> Matcher.quoteReplacement(alias(match))));
     }
 
-    /** Removes secrets too, and keeps the frame of an output with sections intact. */
+    /**
+     * Like {@link #apply}, but also removes secrets. Keeps the section headers and line prefixes of an output intact.
+     */
     public String redact(String text) {
         StringBuilder masked = new StringBuilder();
         Matcher section = SECTION.matcher(text);

@@ -24,7 +24,9 @@ public final class MaskedNames {
 
     /** Who reads the masked texts. */
     public enum Audience {
-        /** All names of a host become one. An ordinary word is replaced where its context shows it to be a name. */
+        /**
+         * All names of a host share one alias. An ordinary word is replaced where its context shows it to be a name.
+         */
         PEOPLE,
         /**
          * Aliases keep a name's domain and upper case. An ordinary word stays everywhere: replacing each

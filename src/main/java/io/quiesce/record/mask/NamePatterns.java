@@ -22,7 +22,7 @@ public final class NamePatterns {
             + "|no|pl|fi|dk|in|kr|nz|cz|sk|hu|ro|gr|pt|ie|lu|ua|il|za|mx|sg|hk|tw|co|ai|cloud|dev|tech"
             + "|lan|corp|intra|internal|example|(?<!\\brc\\.)local)(?![\\w-])";
 
-    /** Under any top-level domain. The instance of a systemd unit, such as {@code ceph-osd@3.service}, is none. */
+    /** Matches a mail address under any top-level domain, but not a systemd unit such as {@code ceph-osd@3.service}. */
     static final String MAIL_ADDRESS =
             BEGINNING + "(?<!\\\\)[\\p{L}\\p{N}][\\p{L}\\w.+-]{0,63}+@(?:[a-z0-9][a-z0-9-]{0,62}+\\.){1,8}"
                     + "(?!(?:service|socket|target|timer|mount|slice|scope|path|log|pid|conf)\\b)[a-z]{2,24}(?![\\w-]|\\.\\w)";

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Decides which names are too common to mask, such as a machine {@code backup} or a login {@code monitor}. These words
- * do not identify the cluster's owner, and masking them would make logs hard to read.
+ * Decides which names are too common to mask, such as a host {@code backup} or a login {@code monitor}. These words do
+ * not identify the cluster's owner, and masking them would make logs hard to read.
  */
 final class OrdinaryWords {
 

@@ -2,12 +2,12 @@ package io.quiesce.record.seal;
 
 import java.util.List;
 
-/** Carries news of the seals out of the machine, where whoever alters the database cannot take it back. */
+/** Sends notifications about seals off the server, where somebody who alters the database cannot retract them. */
 @FunctionalInterface
 public interface SealAudience {
 
     /**
-     * Queues news for those of the groups that have an address, unless this subject was told before.
+     * Queues a message for those of the groups that have an address. Each subject is sent only once.
      *
      * @param page the page that the message links to, such as {@code audit}
      */

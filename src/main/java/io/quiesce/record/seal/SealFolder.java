@@ -32,8 +32,9 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * What an engine keeps out of the database's reach: {@code ENGINE.key} signs, {@code ENGINE.head} names the newest seal
- * that it made, and each {@code .pub} file is a key that it trusts. The files are read anew for each use.
+ * The seal files that an engine keeps outside the database. {@code ENGINE.key} is its signing key, {@code ENGINE.head}
+ * names the newest seal that it made, and each {@code .pub} file is a key that it trusts. The files are read again for
+ * each use.
  */
 @Component
 final class SealFolder {
@@ -132,7 +133,10 @@ final class SealFolder {
         return folder.resolve(engine + ".key");
     }
 
-    /** A kill leaves the old file or the new one. Like each temporary file, only its owner can read it. */
+    /**
+     * Replaces the file atomically, so a kill leaves the old or the new content. Only the owner can read it, because it
+     * starts as a temporary file.
+     */
     private void write(Path file, String text) throws IOException {
         Files.createDirectories(folder);
         Path draft = Files.createTempFile(folder, engine, ".tmp");

@@ -19,7 +19,10 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Sends the newest hash and a broken chain out of the machine. All engines together notify once per interval. */
+/**
+ * Publishes the newest seal's hash and any faults of the chain outside the database. All engines together send one
+ * notification per interval.
+ */
 @Component
 final class SealNews {
 
@@ -63,7 +66,7 @@ final class SealNews {
                 "Its hash is %s. Keep this message: an export must contain this seal.".formatted(head.hash()));
     }
 
-    /** Other faults are news again, so that a known one does not hide them. */
+    /** Reports a failed verification. A different set of faults is sent at once, so a known fault hides no new one. */
     void faults(Verification found) {
         List<SealFault> faults = found.faults();
         String first = faults.get(0).sentence();

@@ -34,7 +34,7 @@ public record SealState(
     public enum Verdict {
         UNVERIFIED,
         INTACT,
-        /** All fits, but a key is not trusted: that of a new engine, or of a forger. */
+        /** The chain is consistent, but a signing key is not trusted. It belongs to a new engine or to a forger. */
         UNKNOWN_KEY,
         BROKEN
     }

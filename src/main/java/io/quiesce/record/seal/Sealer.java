@@ -76,7 +76,7 @@ final class Sealer {
         this.clock = clock;
     }
 
-    /** Seals a bounded share of what is new, and returns whether more may be waiting. */
+    /** Seals a limited batch of new events and records, and returns whether more may be waiting. */
     boolean sealPending() throws IOException {
         createKey();
         Link head = rows.head();
@@ -141,7 +141,7 @@ final class Sealer {
         });
     }
 
-    /** Returns whether a limit was reached. */
+    /** Writes pending run records to temporary files. Returns whether a limit was reached. */
     private boolean spool(List<SpooledRecord> spooled) throws IOException {
         Instant now = Instant.now(clock);
         unreadable.values().removeIf(since -> since.plus(RETRY_RECORD_AFTER).isBefore(now));
@@ -210,7 +210,7 @@ final class Sealer {
             }
             return Optional.empty();
         }
-        // a lost head stays in the file: otherwise this engine would sign a rewritten chain and forget the old one
+        // if the database has lost our last seal, keep it in the file: it is the evidence of a rewritten chain
         if (folder.head()
                 .map(own -> own.number() < link.number() && rows.contains(own))
                 .orElse(true)) {

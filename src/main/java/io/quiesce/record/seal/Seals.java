@@ -147,7 +147,7 @@ public final class Seals implements DisposableBean {
         }
     }
 
-    /** The first seal comes early, but leaves the processor to the runs that the engine resumes. */
+    /** Schedules the first seal soon after startup. The short delay leaves the CPU to the runs that are resumed. */
     @EventListener(ApplicationReadyEvent.class)
     void ready() {
         tickAfter(settings.every().dividedBy(10));

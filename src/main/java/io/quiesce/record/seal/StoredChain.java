@@ -39,7 +39,7 @@ final class StoredChain {
         this.files = new StoredFiles(rows);
     }
 
-    /** What a verdict rests on besides the chain. When it changes, the verdict is out of date. */
+    /** The inputs of a verification other than the chain. If they change, its result is out of date. */
     record Basis(Set<Signer> trusted, Optional<Stamp> lostHead) {}
 
     Basis basis() throws IOException {
@@ -93,7 +93,10 @@ final class StoredChain {
         return Signer.allowed(folder.trusted());
     }
 
-    /** After a failure the archive has no index, so that no program takes it for whole. Leaves the stream open. */
+    /**
+     * Writes the chain as a zip archive, and leaves the stream open. After a failure the archive has no index, so no
+     * program mistakes it for complete.
+     */
     void export(OutputStream out, LocalDateTime time) throws IOException {
         // first, because a failure can still become an error page
         byte[] signers = allowedSigners().getBytes(UTF_8);

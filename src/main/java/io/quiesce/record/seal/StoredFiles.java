@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** The database as the files of an export. The lines of events are made from their rows, so a changed row shows. */
+/**
+ * Presents the database as the files of an export. Event lines are rebuilt from their rows, so verification detects an
+ * altered row.
+ */
 record StoredFiles(SealRows rows) implements SealedFiles {
 
     static String lineOf(AuditEntry event) {

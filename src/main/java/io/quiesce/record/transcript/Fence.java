@@ -7,13 +7,13 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Commits the writes of a piece of work only while this engine still owns the work. A stalled engine can resume in the
- * middle of a step, unaware that another engine has taken over. Thread-safe.
+ * Commits the writes of a step only while this engine still owns that step. A stalled engine can resume in the middle
+ * of a step, unaware that another engine has taken over. Thread-safe.
  */
 final class Fence {
 
     private final TransactionTemplate transaction;
-    /** Checks ownership in the database. Null outside a piece of work, as when a person answers or a token moves. */
+    /** Checks ownership in the database. Null outside a step, as when a person answers or a token moves. */
     private final ThreadLocal<@Nullable BooleanSupplier> ours = new ThreadLocal<>();
 
     Fence(PlatformTransactionManager transactions) {

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Caches the last fully stored output of each read command of a run. Thread-safe.
+ * Caches the last fully stored output of each read-only command of a run. Thread-safe.
  *
- * <p>After an eviction, or if another engine sent the earlier read, the next output is just stored in full again.
+ * <p>After an eviction, or if another engine sent the earlier command, the next output is just stored in full again.
  */
 final class LastAnswers {
 

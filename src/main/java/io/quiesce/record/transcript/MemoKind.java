@@ -1,6 +1,6 @@
 package io.quiesce.record.transcript;
 
-/** The subject of a memo. Each kind has its own table. */
+/** The kind of a memo, which is state that a run stores for later steps or runs. Each kind has its own table. */
 public enum MemoKind {
     /** The findings and actions of a shutdown, for the restart. */
     SHUTDOWN("shutdown_record"),

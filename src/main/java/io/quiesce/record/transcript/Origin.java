@@ -6,7 +6,7 @@ import io.quiesce.core.basics.Sha256;
  * Where a command comes from: which run, which piece of work in it, which step of the diagram, and who started it.
  *
  * @param runId the run's root process instance id
- * @param workId the piece of work; the same when it is repeated after a crash
+ * @param workId identifies one execution of the step; it stays the same when it is repeated after a crash
  * @param step the id of the step in the diagram
  * @param person who started the run
  */
@@ -17,7 +17,7 @@ public record Origin(String runId, String workId, String step, String person) {
         return Sha256.of(runId).substring(0, 10) + ".";
     }
 
-    /** Returns the id under which a node knows a change. A full id stays as it is. */
+    /** Returns the full id of a change's job on a node. An id that is already full is returned unchanged. */
     public String actId(String node, String id) {
         return id.startsWith(runPrefix(runId)) ? id : prefix(node) + id;
     }

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 /**
  * Shortens an output to the lines that differ from an earlier output, and restores it.
  *
- * <p>A drain sends the same read to every node for hours, and most lines never change. A reference replaces these
- * lines, such as {@code … lines 4 to 68 as in command no. 4711}. The reference is a stored format, and must not be
- * reworded.
+ * <p>A drain sends the same read-only command to every node for hours, and most lines never change. A reference
+ * replaces these lines, such as {@code … lines 4 to 68 as in command no. 4711}. The reference is a stored format, and
+ * must not be reworded.
  */
 public final class Repetition {
 

@@ -1,6 +1,6 @@
 package io.quiesce.record.transcript;
 
-/** Thrown when a piece of work writes after another engine has taken it over. Its results are obsolete. */
+/** Thrown when a step writes after another engine has taken it over. Its results are obsolete. */
 public final class Superseded extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

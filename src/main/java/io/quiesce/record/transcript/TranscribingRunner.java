@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
+ * The runner of one execution of a step. Gives each command its full id and a transcript line before sending it.
  *
- * <p>Callers pass short ids. A repeated read or power request gets a numeric suffix. An act keeps its id, so the node
- * runs it only once until {@link #forgetActs} is called. A full id stays as it is, and attaches to the act of an
- * earlier piece of work.
+ * <p>Callers pass short ids. A repeated read-only command or power request gets a numeric suffix. A change keeps its
+ * id, so the node runs it only once until {@link #forgetActs} is called. A full id stays as it is, and attaches to the
+ * job that an earlier execution started.
  */
 public final class TranscribingRunner implements CommandRunner {
 
@@ -44,7 +44,7 @@ public final class TranscribingRunner implements CommandRunner {
         this.maySend = maySend;
     }
 
-    /** Retries a read once, immediately, if the connection breaks. Repeating a read is harmless. */
+    /** Retries a read-only command once, immediately, if the connection breaks. Repeating it is harmless. */
     @Override
     public CommandResult run(Target target, Command command) {
         CommandResult result = send(target, command);
@@ -82,18 +82,18 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     /**
-     * Lets the nodes remove the files of this work's acts, including acts from earlier rounds or from a dead engine.
-     * Call it after the outcome of the whole piece of work is stored.
+     * Lets the nodes remove the job files of this step's changes, including those from earlier rounds or from a dead
+     * engine. Call it after the step's final outcome is stored.
      */
     public void forgetActs() {
         transcript.acts(origin.runId(), origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
     }
 
     /**
-     * Stops the acts that cancelled steps of this run may still be running. The next step would collide with them.
+     * Stops the jobs that cancelled steps of this run may have left running. The next step would collide with them.
      *
-     * @param alreadyTried the ids of acts to skip, because a stop was already tried; this method adds the ids it tries
-     * @return the nodes where an act may still be running, because the stop failed or left processes
+     * @param alreadyTried the ids of jobs to skip, because a stop was already tried; this method adds the ids it tries
+     * @return the nodes where a job may still be running, because the stop failed or left processes
      */
     public Set<Target> endOvertaken(Set<String> alreadyTried, FanOut everywhere) {
         Map<Target, List<String>> acts = new LinkedHashMap<>();
@@ -108,7 +108,7 @@ public final class TranscribingRunner implements CommandRunner {
         try {
             return stopAll(acts, everywhere);
         } catch (RuntimeException | Error e) {
-            // for example a database outage: the repeated step must try these acts again
+            // for example a database outage: the repeated step must try to stop these jobs again
             acts.values().forEach(alreadyTried::removeAll);
             throw e;
         }
@@ -127,12 +127,14 @@ public final class TranscribingRunner implements CommandRunner {
         return stillBusy;
     }
 
-    /** Returns the ids of the acts of which no process is left. */
+    /** Stops each job, and returns the ids of those that have no process left. */
     private List<String> stopEach(Target node, List<String> ids) {
         return ids.stream().filter(id -> nothingIsLeft(stop(node, id))).toList();
     }
 
-    /** An act is forgotten with the piece of work it belongs to; see {@link #forgetActs}. */
+    /**
+     * Removes the files of one job, given its short id. {@link #forgetActs} does so for all jobs when the step ends.
+     */
     @Override
     public void forget(Target target, String id) {
         wire.forget(target, origin.prefix(target.node()) + id);

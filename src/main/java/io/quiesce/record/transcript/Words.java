@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  */
 public final class Words {
 
-    /** The most characters stored per word. A longer search word is cut to the same length. */
+    /** The maximum number of characters stored per word. A longer search word is cut to the same length. */
     static final int MAX_LENGTH = 64;
 
-    /** The most words indexed per text. A flood of output has more words than are useful for searching. */
+    /** The maximum number of words indexed per text. A flood of output has more words than are useful for searching. */
     static final int MAX_WORDS = 2_000;
 
     private static final int MIN_REST = 3;
@@ -35,7 +35,9 @@ public final class Words {
 
     private Words() {}
 
-    /** Returns up to {@value #MOST} distinct words of a command or output, without sizes, times or other numbers. */
+    /**
+     * Returns up to {@value #MAX_WORDS} distinct words of a command or output, without sizes, times or other numbers.
+     */
     static Set<String> of(String text) {
         return of(text, false);
     }

@@ -73,7 +73,7 @@ public final class RunQuestions {
         return open;
     }
 
-    /** @throws RequestRefused if the run has never asked this, or waits for the answer no more */
+    /** @throws RequestRefused if the task does not belong to the run, or is no longer open */
     public OpenQuestion one(String runId, String taskId, Visitor visitor) {
         requireTaskOf(runId, taskId);
         return open(runId, visitor).stream()

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Tells whoever answers a question how the cluster is, and what Quiesce has changed so far. Thread-safe. */
+/** Describes the cluster's state and its open changes for the person who answers a question. Thread-safe. */
 @Component
 final class Situations {
 
     private static final int MAX_NAMED = 6;
 
-    /** Stands for the names in a phrase, which has no line break. */
+    /** A placeholder for object names. A line break is safe for that, because no phrase contains one. */
     private static final String THINGS = "\n";
 
     private final ClusterStatus status;
@@ -66,7 +66,7 @@ final class Situations {
         return "Changed by Quiesce: %s%s.".formatted(named, open.size() > MAX_NAMED ? "; and more" : "");
     }
 
-    /** Changes that differ only in their nodes, or in the names of their things, share a phrase. */
+    /** Merges changes that differ only in their node or object name into one phrase. */
     static List<String> phrases(List<OpenChange> open) {
         return open.stream()
                 .collect(Collectors.groupingBy(Situations::pattern, TreeMap::new, Collectors.toList()))

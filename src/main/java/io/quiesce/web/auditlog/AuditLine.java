@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One entry in the words of the page. Every text has its invisible characters made visible. */
+/** An audit entry, formatted for the audit page. Invisible characters in its texts are made visible. */
 public record AuditLine(AuditEntry entry, ZoneId zone) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -37,7 +37,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return AuditKind.named(entry.kind()).map(AuditKind::label).orElseGet(() -> VisibleText.in(entry.kind()));
     }
 
-    /** Returns the classes that draw the entry's sign; empty for an ordinary entry. */
+    /** Returns the CSS classes of the entry's icon; empty for an ordinary entry. */
     public String sign() {
         if (entry.forced()) {
             return "q-sign";
@@ -48,7 +48,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return isProblem() || REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
     }
 
-    /** Earlier releases have recorded each poll of a flush as a change, and their events are sealed. */
+    /** Also recognises flush polls that earlier releases recorded as changes. Sealed events cannot be corrected. */
     public boolean isPoll() {
         return entry.is(AuditKind.HOST_POLLED)
                 || (entry.is(AuditKind.HOST_CHANGED) && entry.text().startsWith("Sent 'volumes-poll' "));
@@ -62,7 +62,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return isEvidence() || entry.is(AuditKind.STEP_RESULT);
     }
 
-    /** Whether this is a result, or a row of one, that is not OK. */
+    /** Whether the entry is a step result, or a row of one, that is not OK. */
     boolean isProblem() {
         return isOfResult() && !entry.detail("ok").equals("true");
     }
@@ -101,7 +101,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return quoted(entry.detail("secondComment"));
     }
 
-    /** Returns the details that the text leaves out and a reader asks for. The exports have all. */
+    /** Returns the most useful details that the entry's text omits. The exports contain all details. */
     public String details() {
         return DETAILS.stream()
                 .filter(entry.details()::containsKey)

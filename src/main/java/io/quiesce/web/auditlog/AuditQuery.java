@@ -107,7 +107,7 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
         return given.containsKey(name);
     }
 
-    /** Returns the option of the form's period that stands for this search. */
+    /** Returns the option to select in the form's period field. */
     public String period() {
         return !has("period") && (has("from") || has("to")) ? "between" : value("period");
     }

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A row of the page: one entry, the changes or the polls that one run sent on one day, or the good rows of one result.
+ * A row of the audit page. It shows one entry, or collapses routine ones: a run's changes of one day, its polls of one
+ * day, or the OK rows of one step result.
  *
  * @param lines newest first; never empty
  * @param day the heading above the row; empty unless the row is the first of its day
- * @param firstSealed whether the line that marks the end of the seal stands above the row
+ * @param firstSealed whether the divider between unsealed and sealed entries is drawn above this row
  */
 public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
 
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
 
-    /** Changes share a row if they agree in all that the row says about them. */
+    /** Routine entries with the same key are collapsed into one row. */
     private record Fold(
             String runId,
             String person,
@@ -92,7 +93,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         return isFolded() && !newest().isEvidence() ? "Changes" : newest().kind();
     }
 
-    /** Names the hosts of folded entries. */
+    /** Returns the title of a collapsed row, such as "Changed 3 hosts". */
     public String title() {
         long hosts = lines.stream().map(AuditLine::node).distinct().count();
         String place = hosts == 1 ? newest().node() : hosts + " hosts";

@@ -32,7 +32,7 @@ public record SealHeadline(SealState state, PageTime time) {
         return verified != null && last != null && verified.number() == last.number() && state.unsealedEvents() == 0;
     }
 
-    /** A verdict is void once the seal that it ended with has gone from the database. */
+    /** A successful verification no longer counts if the last seal that it covered has gone from the database. */
     private boolean isVerified() {
         Stamp verified = state.verifiedUpTo();
         Stamp last = state.last();

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The links of the bar. A person gets only those that they may follow. Pure.
+ * The links of the navigation bar. It shows only those that the user may open. Pure.
  *
  * @param pages our own pages
  * @param applications Camunda's web applications

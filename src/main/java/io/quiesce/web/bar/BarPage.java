@@ -5,11 +5,11 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Serves the bar alone, for the pages that are not our templates. It needs no login, and then has no links. */
+/** Serves the navigation bar alone, for pages that we do not render. Without a login, the bar has no links. */
 @Controller
 final class BarPage {
 
-    /** @param page the path of the page that asks */
+    /** @param page the path of the page that embeds the bar */
     @GetMapping("/bar")
     String bar(@RequestParam(defaultValue = "") String page, Model model) {
         model.addAttribute("shownPath", page);

@@ -9,7 +9,10 @@ import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.springframework.stereotype.Component;
 
-/** Makes a person's bar. The engine says who may use its applications, so users' own groups count. Thread-safe. */
+/**
+ * Builds a user's navigation bar. It asks the engine who may use Camunda's applications, so that custom groups count
+ * too. Thread-safe.
+ */
 @Component
 public final class Bars {
 

@@ -1,4 +1,4 @@
-/** The bar at the top of every page: ours, Camunda's and the lab's. */
+/** The navigation bar at the top of every page: ours, Camunda's and the lab's. */
 @NullMarked
 package io.quiesce.web.bar;
 

@@ -28,7 +28,7 @@ final class BoundedList<T> {
         return entries.add(entry);
     }
 
-    /** The most that a character takes: a writer may escape all but ASCII. */
+    /** Returns the maximum encoded size of a character. A JSON writer may escape everything but ASCII. */
     private static int encodedBytes(int character) {
         return character < 0x7f ? 1 : 6;
     }

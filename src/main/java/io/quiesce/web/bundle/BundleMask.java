@@ -72,7 +72,10 @@ final class BundleMask {
                 command.truncated());
     }
 
-    /** Drops the name, because the mask does not know its shortened form, and a guess could be tested against its digest. */
+    /**
+     * Removes the object name from a command's label. The mask would not recognise the shortened name, and its digest
+     * would let a reader confirm a guess.
+     */
     private String label(String label) {
         Matcher named = NAMED_LABEL.matcher(label);
         return mask.apply(

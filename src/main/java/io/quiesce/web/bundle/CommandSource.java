@@ -25,7 +25,10 @@ record CommandSource(
 
     private static final Pattern FURTHER_COMMAND = Pattern.compile("[;|&`(\\n]");
 
-    /** A shipped script becomes the user's own once it is edited, or its line runs anything else. */
+    /**
+     * Whether the command is user-defined. That includes a shipped script that was edited, or whose command line runs
+     * anything else.
+     */
     boolean isOwn(ScriptFiles shipped) {
         if (scriptSha256 != null) {
             return FURTHER_COMMAND.matcher(scriptLine.strip()).find()

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Empties the lines and outputs of users' own commands in one bundle, and the texts that may quote them. No mask knows
- * all that they can contain.
+ * Removes user-defined commands from a support bundle: their command lines, their output, and the texts that may quote
+ * them. They can contain anything, so masking is not enough.
  */
 final class OwnTexts {
 
@@ -44,7 +44,7 @@ final class OwnTexts {
         }
     }
 
-    /** Why a command was never sent is Quiesce's own text. */
+    /** Keeps the reason why a command was never sent, because Quiesce wrote that text itself. */
     BundledCommand command(BundledCommand command) {
         if (!withholds("commands", ownCommands.contains(command.no()))) {
             return command;
@@ -76,7 +76,7 @@ final class OwnTexts {
                 : finding;
     }
 
-    /** A step that has sent nothing, such as that of a series, may repeat the failure of another. */
+    /** A step without commands, such as that of a series, may quote the failure of another step's command. */
     BundledStep step(String workId, BundledStep step) {
         boolean mayQuote = !step.problem().isEmpty() && hasOwnByWork.getOrDefault(workId, !ownCommands.isEmpty());
         return withholds("steps", mayQuote) ? new BundledStep(step.run(), step.step(), step.state(), "") : step;

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SupportBundles {
 
-    /** For each of the three lists beside the commands. */
+    /** The size limit for each of the lists of runs, findings and steps. */
     private static final int LIST_BYTES = 250 * 1024;
 
     private static final int HEAD_BYTES = 4 * 1024;
@@ -77,7 +77,7 @@ public final class SupportBundles {
         BoundedList<BundledFinding> allFindings = findings(ids);
         List<Long> distinct = rows.distinctCommands(ids);
         List<Long> newest = rows.newestCommands(ids);
-        // after those, because a run in progress sends further commands meanwhile
+        // read the sources last, so that they cover every command above even if the run is still sending
         OwnTexts own = new OwnTexts(withOwnCommands);
         rows.forEachSource(ids, own::add);
         BoundedList<BundledStep> allSteps = new BoundedList<>(LIST_BYTES);

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /**
- * Narrows a visitor's privileges by the groups of a cluster or site. For starts and answers the engine decides, and this
- * class only tells the result beforehand. Thread-safe.
+ * Restricts a visitor's privileges to the groups that a cluster or site allows. For starts and answers the engine
+ * enforces this, and this class only predicts its decision. Thread-safe.
  */
 @Component
 public final class ClusterPrivileges {
@@ -72,7 +72,7 @@ public final class ClusterPrivileges {
             case PLAN_AS_EDITOR -> rules.of(cluster).editorPlanRefusal(cluster);
             case ABORT, STEER_SERIES, RETRY -> lacks.apply(ClusterRight.ABORT);
             case HOLD -> lacks.apply(ClusterRight.ANSWER);
-            // for both people of an approval in advance
+            // both the requester and the approver of an approval in advance may withdraw it
             case WITHDRAW -> lacks.apply(ClusterRight.START).flatMap(any -> lacks.apply(ClusterRight.ANSWER));
             // a forgotten group must not keep a power supply from shutting a cluster down
             case REPORT_POWER_FAILURE ->

@@ -18,8 +18,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Explains why an ended run still holds its cluster: an effect is unknown, or the clean-up is unfinished. Releases the
- * cluster for an administrator who has inspected it, unless the clean-up is still at work.
+ * Explains why an ended run still holds the cluster lock: a command's effect is unknown, or the clean-up is unfinished.
+ * An administrator who has inspected the cluster can release the lock, unless the clean-up is still running.
  */
 @Component
 public final class KeptCluster {
@@ -39,7 +39,7 @@ public final class KeptCluster {
     }
 
     /**
-     * Returns why the lease outlasts the run; empty if the cluster is free or just held by an active run.
+     * Returns why the cluster lock outlasts the run; empty if the cluster is free or just held by an active run.
      *
      * @param goesOn whether the run is still active
      */
@@ -55,7 +55,8 @@ public final class KeptCluster {
 
     /**
      * @param reason what was seen on the cluster, in the person's words
-     * @throws RequestRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
+     * @throws RequestRefused if the person may not, the reason is missing or too long, or this run has left no lock to
+     *     release
      */
     public void giveBack(String runId, Visitor visitor, @Nullable String reason) {
         visitor.require(Privilege.GIVE_BACK);

@@ -1,6 +1,6 @@
 package io.quiesce.web.control;
 
-/** Why a cluster is not free although its run is over. */
+/** Why a cluster is still locked although its run has ended. */
 public enum KeptReason {
     /** The clean-up is in progress. */
     cleaning("Cleaning up"),

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.springframework.stereotype.Component;
 
-/** Finds the button and the values of a new series for the nodes that an ended one has left. Thread-safe. */
+/** Offers to continue an ended series: builds the button and start variables for its unfinished nodes. Thread-safe. */
 @Component
 public final class RemainingNodes {
 
@@ -28,7 +28,9 @@ public final class RemainingNodes {
         this.clock = clock;
     }
 
-    /** Returns empty unless the run is the latest series of its kind, has ended, and has left nodes. */
+    /**
+     * Returns empty unless the run is the cluster's latest series of its runbook, and has ended with unfinished nodes.
+     */
     public Optional<StartButton> button(RunFacts run) {
         return store.of(run.id())
                 .filter(series -> !run.isActive()
@@ -44,7 +46,7 @@ public final class RemainingNodes {
                                 "/runs/%s/remaining".formatted(run.id()))));
     }
 
-    /** Returns the nodes that a series has left. Empty for any other run. */
+    /** Returns the unfinished nodes of a series; empty for any other run. */
     public List<String> nodes(String runId) {
         return store.of(runId).map(Series::nodesLeft).orElse(List.of());
     }
@@ -60,7 +62,10 @@ public final class RemainingNodes {
         return "Continue with " + (left == 1 ? series.nodesLeft().get(0) : "the %d nodes left".formatted(left));
     }
 
-    /** Drops a dated {@code notAfter} that has passed, since it could only block the plan. A time of day recurs. */
+    /**
+     * Returns the start variables of the new series. A {@code notAfter} with a past date is dropped, because it would
+     * block the plan. A plain time of day is kept, because it recurs.
+     */
     public Map<String, Object> values(String runId) {
         Map<String, Object> values = again.values(runId);
         values.put("onlyRemaining", true);

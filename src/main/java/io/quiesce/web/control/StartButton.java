@@ -10,7 +10,7 @@ package io.quiesce.web.control;
  */
 public record StartButton(String label, String purpose, String runbook, String node, String action) {
 
-    /** Returns a copy that offers the reason of this earlier run. Only for the button of a remedy. */
+    /** Returns a copy whose form is prefilled with this earlier run's reason. Use it only on a remedy's button. */
     public StartButton after(String runId) {
         return new StartButton(label, purpose, runbook, node, action + "&after=" + runId);
     }

@@ -65,7 +65,10 @@ public final class StartButtons {
                 label(runbook, clusterName, node), runbook.purpose(), runbook.key(), nodeFor(runbook, node), action);
     }
 
-    /** Returns the button for the runbook that a run's end event names. It stands in where the state names none. */
+    /**
+     * Returns the button for the follow-up runbook that a run's end event names. Pages fall back to it if the cluster's
+     * state names no remedy.
+     */
     public Optional<StartButton> next(RunFacts run, RunbookEnds ends) {
         Optional<RunbookEnd> end = ends.of(run);
         return end.flatMap(RunbookEnd::next)
@@ -80,7 +83,10 @@ public final class StartButtons {
                 });
     }
 
-    /** A runbook that takes no node may work on the whole cluster. It names the node only if its diagram says how. */
+    /**
+     * A runbook without a node variable may affect the whole cluster. Its label therefore names the node only if the
+     * diagram has the property {@code nodeAction}.
+     */
     private String label(StartableRunbook runbook, String cluster, String node) {
         return runbook.label(cluster, runbook.action().onNode().isPresent() ? node : nodeFor(runbook, node));
     }

@@ -1,5 +1,5 @@
 /**
- * What people do to a run besides answering it: abort, retry, give back its cluster, start the next one. It also
+ * What people do to a run besides answering it: abort, retry, release its cluster lock, start the next one. It also
  * deletes old runs.
  */
 @NullMarked

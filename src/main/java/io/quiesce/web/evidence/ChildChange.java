@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one step of a series' child has sent to one node, however often it was polled.
+ * A change that one step of a series' child run made on one node. Repeated polls count as one change.
  *
  * @param run the child's id
- * @param what what its script says that it has done, or else the sentence of the script, or the label of its step
+ * @param what the {@code done:} lines of the script's output, or else the script's description, or the step's label
  */
 public record ChildChange(String run, Instant at, String node, String what) {
 

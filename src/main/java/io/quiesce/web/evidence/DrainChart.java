@@ -44,7 +44,7 @@ public record DrainChart(
         return progressSentence(updated);
     }
 
-    /** Has no full stop. */
+    /** Describes the progress in one sentence, without a full stop. */
     public String progressSentence(Instant now) {
         if (!sentence.isEmpty()) {
             return sentence.replaceFirst("\\.$", "");

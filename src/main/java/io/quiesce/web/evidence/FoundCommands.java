@@ -3,9 +3,9 @@ package io.quiesce.web.evidence;
 import java.util.List;
 
 /**
- * Commands that were searched for.
+ * The result of a search in a run's commands.
  *
- * @param commands a portion of them, the newest first
+ * @param commands one page of the matches, the newest first
  * @param count how many there are in all
  */
 public record FoundCommands(List<ListedCommand> commands, long count) {

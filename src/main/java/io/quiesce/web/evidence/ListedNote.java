@@ -2,4 +2,5 @@ package io.quiesce.web.evidence;
 
 import java.time.Instant;
 
+/** A note in a run's timeline. */
 public record ListedNote(Instant at, String text) {}

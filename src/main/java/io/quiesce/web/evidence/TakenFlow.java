@@ -2,5 +2,5 @@ package io.quiesce.web.evidence;
 
 import java.time.Instant;
 
-/** A sequence flow, each time that it was taken. */
+/** One traversal of a sequence flow. */
 public record TakenFlow(String instance, String flow, Instant at) {}

@@ -7,7 +7,7 @@ import java.io.Writer;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Gives the seal the same JSON that a person downloads. */
+/** Supplies the records of ended runs for sealing, as the same JSON that users download. */
 @Component
 final class EndedRecords implements RecordsToSeal {
 

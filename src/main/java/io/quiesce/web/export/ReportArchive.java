@@ -15,7 +15,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Packs a bug report and its logs into an archive that is reproducible byte for byte. Entries carry the report's time
- * in UTC. They are not compressed, because the result would depend on the machine's compression library.
+ * in UTC. They are not compressed, because the result would depend on the platform's compression library.
  */
 final class ReportArchive {
 

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives runs, questions and steps the same names in notices as on the front page. Call it outside a transaction, because
- * an unreadable form or diagram would cause a rollback. Thread-safe.
+ * Gives runs, questions and steps the same names in notifications as on the front page. Call it outside a transaction,
+ * because an unreadable form or diagram would cause a rollback. Thread-safe.
  */
 @Component
 public final class PlainWordings implements RunWordings {

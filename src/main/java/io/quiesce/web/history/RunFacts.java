@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the node that the run is about; empty if it is about the whole cluster
  * @param outcome the id of the end event that the run reached, or null
- * @param ending the end event's name or the reason for deletion, followed by the debts; null while running
- * @param owed the debts that remained when the run ended
+ * @param ending the end event's name or the reason for deletion, followed by the outstanding items; null while running
+ * @param owed the items that were outstanding when the run ended
  */
 public record RunFacts(
         String id,
@@ -39,7 +39,7 @@ public record RunFacts(
         return state == RunState.running;
     }
 
-    /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
+    /** Returns the status of an ended run. An outstanding item lowers a good end to {@link Tone#remarks}. */
     public Tone tone(Optional<RunbookEnd> end) {
         if (state == RunState.planned) {
             return planTone();

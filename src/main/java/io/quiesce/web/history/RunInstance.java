@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param finished the activities that completed normally at least once
  * @param cancelled the activities that were interrupted and never completed
  * @param flows the sequence flows taken, and how often
- * @param nodes the nodes that the instance acted on, ordered by the first act
+ * @param nodes the nodes that the instance changed, in the order of their first change
  */
 public record RunInstance(
         String id,

@@ -3,10 +3,10 @@ package io.quiesce.web.history;
 import java.util.List;
 import java.util.Optional;
 
-/** The ends of all runbooks, as the latest versions of their diagrams describe them. */
+/** The end events of all runbooks, from the latest version of each diagram. */
 public record RunbookEnds(List<StartableRunbook> runbooks) {
 
-    /** The end that a run has reached; empty if it has reached none, or its diagram has it no more. */
+    /** Returns the end event that a run reached; empty if it reached none, or the latest diagram no longer has it. */
     public Optional<RunbookEnd> of(RunFacts run) {
         return runbooks.stream()
                 .filter(runbook -> runbook.key().equals(run.runbook().key()))

@@ -21,7 +21,7 @@ public enum Tone {
         return label;
     }
 
-    /** Whether the run reached its goal, with or without remarks. */
+    /** Whether the run reached its goal, with or without warnings. */
     public boolean isDone() {
         return this == good || this == remarks;
     }

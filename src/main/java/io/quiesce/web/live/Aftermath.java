@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides what the page of an ended run says about the cluster, and what it offers. The state outranks the way in which
- * the run ended. Pure.
+ * Decides what the page of an ended run says about the cluster, and which runbooks it offers. The cluster's checked
+ * state takes precedence over the run's outcome. Pure.
  *
  * @param isLast whether no other run has taken the cluster lock since
  * @param heldBy the other run that holds the lock now
@@ -60,7 +60,10 @@ record Aftermath(
                 open);
     }
 
-    /** A state says nothing once a run has worked on the cluster: this one, one at work, or one that has just ended. */
+    /**
+     * Returns the latest cluster state unless it is stale. It is stale if it predates this run's end, if another run
+     * holds the lock, or if a later run has ended and a new check is pending.
+     */
     private Optional<ClusterState> present() {
         boolean isOutdated = heldBy.isPresent() || (states.checking() && !isLast);
         return states.latest()
@@ -99,14 +102,17 @@ record Aftermath(
                 .findFirst();
     }
 
-    /** The end event only guesses at the state. After a run that failed, its guess is not shown while a check runs. */
+    /**
+     * Returns the follow-up runbook of the end event, if the cluster's state shows a need for it or is unknown. The end
+     * event is only a guess, so after a failed run its button is hidden until the pending check has finished.
+     */
     private Optional<StartButton> next(Optional<ClusterState> present) {
         boolean isNeeded = present.map(state -> !state.problems().isEmpty() || tone == Tone.remarks)
                 .orElse(!states.checking() || tone.isDone());
         return offers.next().filter(any -> isNeeded);
     }
 
-    /** Repeating a series would take the nodes that are done once more. */
+    /** Prefers continuing a series to repeating it, which would disrupt the finished nodes again. */
     private Optional<StartButton> again() {
         return offers.remaining().or(() -> offers.again().filter(any -> isLast && tone == Tone.bad));
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state null if it is not known, or if a run may have changed the cluster since it was checked
  * @param leads whether the state is what this run left, and is therefore the headline
- * @param afterRun the state right after this run as a sentence, if that is history by now
+ * @param afterRun the state right after this run as a sentence, if the current state is not the headline
  * @param checking whether a new state is being taken
  * @param heldBy the id of another run that holds the cluster lock
  * @param button what to start next

@@ -77,7 +77,7 @@ final class ClusterViews {
                         List.of());
     }
 
-    /** For the saved record, which tells how the run left the cluster, whenever it is saved. */
+    /** Builds the view for the exported record. It always shows how the run left the cluster, not its current state. */
     ClusterView forRecord(RunFacts run) {
         ShownState state = status.after(run.id()).map(ShownState::of).orElse(null);
         return new ClusterView(
@@ -115,7 +115,7 @@ final class ClusterViews {
                 .withReboots(run.tone(ends.of(run)) == Tone.good ? "" : NodeWords.reboots(rebootsOf(run)));
     }
 
-    /** For a series, those of the nodes that are not done. */
+    /** Returns the run's reboots. For a series, returns those of its unfinished nodes. */
     private List<NodeReboot> rebootsOf(RunFacts run) {
         List<String> left = remaining.nodes(run.id());
         return left.isEmpty() ? reboots.of(List.of(run.id())) : reboots.provedInSeries(run.id(), left);

@@ -13,7 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Reads what runs have left on all clusters, with a fixed number of queries. Thread-safe. */
+/**
+ * Reads the warnings and open changes that runs have left on all clusters, with a fixed number of queries. Thread-safe.
+ */
 @Component
 public final class ClusterWarnings {
 

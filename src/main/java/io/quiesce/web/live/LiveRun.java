@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answer the summary at the top of the page
  * @param cluster the state of the cluster and what to start next; empty while the run is at work
- * @param plan the answer of the plan; null unless the run waits for its approval or was plan-only
+ * @param plan the summary of the plan; null unless the run waits for its approval or was plan-only
  * @param finalCheck null unless the run has made its final check
  * @param series null unless the run is a series that has listed its turns
  * @param partOf the id of the series that has started the run; usually null
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasks the user tasks that wait for a person, the oldest first
  * @param noAbort why the active run can no longer be aborted; null if it can, or has ended
  * @param hindrance the trouble that currently holds up all runs; null if there is none or this run has ended
- * @param kept why the cluster stays leased after the run's end, or will; null otherwise
+ * @param kept why the cluster is or will remain locked after the run's end; null otherwise
  * @param drain the drain that was asked for, or the latest one; null before the first sample
  * @param drains the names of all drains of the run, the earliest first
  * @param drainTimes when each drain was last sampled

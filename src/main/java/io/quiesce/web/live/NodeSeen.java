@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** @param at when the node was last probed; null if never */
+/**
+ * The last known state of a node.
+ *
+ * @param at when the node was last probed; null if never
+ */
 public record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
 
     public static long count(List<NodeSeen> nodes, NodePresence presence) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says what a run knows about nodes, without asking them again. Pure. */
+/** Describes the recorded state of nodes in sentences. Contacts no host. Pure. */
 public final class NodeWords {
 
     private static final int MAX_NAMED = 6;

@@ -19,7 +19,7 @@ final class NodesAhead {
     /**
      * Maps each node's name to its remaining work. The map is empty if the plan switches no node on or off.
      *
-     * @param acts the acts of the approved plan
+     * @param acts the actions of the approved plan
      * @param drain the drain that the run is waiting for
      */
     static Map<String, String> of(List<PlannedAct> acts, List<NodeSeen> nodes, Optional<DrainChart> drain) {

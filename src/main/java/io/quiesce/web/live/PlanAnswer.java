@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands above a plan that waits for its approval, or that a plan-only run has made.
+ * The summary above a plan that waits for its approval, or that a plan-only run has made.
  *
  * @param headline such as {@code Cannot stop ce-2 while ce-1 is off.}
  * @param powersOff the nodes that the plan powers off

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Makes the answer that stands above a plan. Thread-safe. */
+/** Builds the summary that is shown above a plan. Thread-safe. */
 @Component
 final class PlanAnswers {
 

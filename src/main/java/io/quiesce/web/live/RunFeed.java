@@ -25,11 +25,11 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
 
 /**
- * Sends each change of a run to its onlookers as a server-sent event. The event is {@code run} with a {@link LiveRun},
- * or {@code trouble} with a sentence while the run cannot be read.
+ * Sends each change of a run to its subscribers as a server-sent event. The event is {@code run} with a
+ * {@link LiveRun}, or {@code trouble} with a sentence while the run cannot be read.
  *
- * <p>One poll per second serves all onlookers of a run; a run without onlookers is not polled. An onlooker with a slow
- * connection gets only the latest event and does not delay the others. Thread-safe.
+ * <p>One poll per second serves all subscribers of a run; a run without subscribers is not polled. A subscriber with a
+ * slow connection gets only the latest event and does not delay the others. Thread-safe.
  */
 @Component
 public final class RunFeed implements SmartLifecycle {
@@ -59,7 +59,7 @@ public final class RunFeed implements SmartLifecycle {
         this.reader = reader;
     }
 
-    /** A run's onlookers and the JSON last sent to them. Setting {@code lastSent} to null forces a resend. */
+    /** A run's subscribers and the JSON last sent to them. Setting {@code lastSent} to null forces a resend. */
     private static final class Watched {
 
         final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
@@ -85,14 +85,14 @@ public final class RunFeed implements SmartLifecycle {
         watched.compute(onlooker.runId, (id, known) -> {
             Watched run = known == null ? new Watched() : known;
             run.onlookers.add(onlooker);
-            // force a resend: the run may have changed since this onlooker's first event
+            // force a resend: the run may have changed since this subscriber's first event
             run.lastSent = null;
             return run;
         });
         onlooker.emitter.onCompletion(() -> leave(onlooker));
         onlooker.emitter.onTimeout(onlooker.emitter::complete);
         onlooker.emitter.onError(broken -> leave(onlooker));
-        // stop() may have missed an onlooker that joined at the same moment
+        // stop() may have missed a subscriber that joined at the same moment
         if (!open) {
             onlooker.end();
         }
@@ -207,7 +207,7 @@ public final class RunFeed implements SmartLifecycle {
 
         private void sendAll() {
             try {
-                // read first: the loop then sees every event that was told before the end
+                // read first: the loop then sees every event that was queued before the end
                 boolean ends = ending.get();
                 for (SseEventBuilder event = next.getAndSet(null);
                         event != null && !gone.get();

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Makes the top of a run's page: the summary, the state of the cluster, and the answer of a plan. Thread-safe. */
+/** Makes the top of a run's page: the summary, the state of the cluster, and the summary of its plan. Thread-safe. */
 @Component
 final class RunSummaries {
 
@@ -110,7 +110,7 @@ final class RunSummaries {
         return run.isActive() ? waiting.of(run.id()).filter(its -> !its.hasLock()) : Optional.empty();
     }
 
-    /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
+    /** Rounds down to ten seconds, because every change in a sentence sends subscribers a new event. */
     Instant now() {
         long seconds = clock.instant().getEpochSecond();
         return Instant.ofEpochSecond(seconds - seconds % 10);

@@ -80,7 +80,7 @@ public record RunSummary(
     }
 
     /**
-     * Puts the state of the cluster first, for a run that has ended.
+     * Returns the summary of an ended run, with the cluster's state as its headline where that applies.
      *
      * @param reason why the run ended without its work done, if a step said so
      * @param leavesWork whether the run's end names a runbook to follow, as that of a shutdown does
@@ -100,7 +100,7 @@ public record RunSummary(
                 nextOf(cluster.button()));
     }
 
-    /** Says what to do about the losses of the final check, unless something more urgent comes first. */
+    /** Adds advice on what the final check found missing. Another run's lock or an open warning takes precedence. */
     RunSummary advisedBy(FinalCheck check, ClusterView cluster) {
         String advice = check.rows().stream()
                 .map(FinalCheck.Compared::advice)
@@ -119,7 +119,7 @@ public record RunSummary(
         if (cluster.heldBy() != null) {
             return "Another run has locked %s. It may be waiting for an answer.".formatted(run.cluster());
         }
-        // a warning says when it applies, and after a good end that need not be before the next run
+        // comes before the warnings: each says when it applies, which after a good end may be after the next run
         if (tone == Tone.good && cluster.button() != null) {
             return "When your work is done:";
         }
@@ -149,7 +149,10 @@ public record RunSummary(
                 : "No action needed for this run.";
     }
 
-    /** A later check has shown that the run's warning is over, and with it the debt of unflushed data. */
+    /**
+     * Returns the advice once a later check has cleared the warning about unflushed data, which is then no longer
+     * outstanding.
+     */
     private static String adviceAfterWarning(RunFacts run) {
         List<Debt> rest = run.owed().stream()
                 .filter(debt -> debt.kind() != DebtKind.UNFLUSHED)
@@ -158,7 +161,7 @@ public record RunSummary(
                 + (rest.isEmpty() ? "" : " " + debtAdvice(rest));
     }
 
-    /** The words before the button of a run that is not done. */
+    /** Returns the text that introduces the repair button of an unfinished run. */
     private static String leadToRepair(ClusterView cluster, @Nullable ShownState state) {
         if (!cluster.openChanges().isEmpty()) {
             return "To clear what is still in effect:";
@@ -169,7 +172,7 @@ public record RunSummary(
         return state.problems().isEmpty() ? "Nothing needs undoing." : "To repair the cluster:";
     }
 
-    /** Puts the answer of a plan first, for a run that waits for its approval or that was plan-only. */
+    /** Uses the plan's summary as the headline, for a run that waits for its approval or was plan-only. */
     RunSummary about(PlanAnswer plan, boolean planOnly, @Nullable StartButton remedy) {
         if (plan.blocked()) {
             String advice = remedy == null ? "Fix what blocks the plan, then check again." : "";
@@ -184,7 +187,7 @@ public record RunSummary(
         return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
     }
 
-    /** Puts the time into the question for an approval. */
+    /** Adds the scheduled start time to the question that asks for the approval. */
     RunSummary askingFor(WaitingRun run) {
         String question =
                 headline.replaceFirst("\\?$", ", starting at %s?".formatted(TimeFormat.text(run.notBefore())));

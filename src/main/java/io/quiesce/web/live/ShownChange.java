@@ -18,7 +18,7 @@ public record ShownChange(
 
     static final String WAIT_OR_REBOOT = "Wait until the node has gone down, or reboot it.";
 
-    /** Says how the change ends. */
+    /** Tells the user how to clear the change. */
     @JsonProperty
     public String advice() {
         return switch (kind) {

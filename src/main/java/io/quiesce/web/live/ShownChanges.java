@@ -63,7 +63,7 @@ public final class ShownChanges {
             Function<OpenChanges.Entry, String> reasonFrom) {
         Map<String, RunFacts> makers = runs.factsById(open.stream().map(OpenChanges.Entry::runId));
         return open.stream()
-                // the first repair is the main button, and service comes before another reboot
+                // the first repair becomes the main button, and restoring service is more urgent than patching again
                 .sorted(Comparator.comparing(entry -> entry.change().is(OpenChange.FAILED_PATCH)))
                 .map(entry -> {
                     OpenChange change = entry.change();

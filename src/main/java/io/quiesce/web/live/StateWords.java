@@ -57,7 +57,7 @@ public final class StateWords {
                 && changed.containsAll(problem.objectNames());
     }
 
-    /** Adds the hosts to the sentence of a check that each host answers for itself. */
+    /** Returns a check's sentence. For a per-host check, appends the hosts that gave the same result. */
     static String located(ClusterState state, CheckResult result) {
         String sentence = sentence(result);
         List<String> hosts = state.checks().stream()

@@ -13,7 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands beside a cluster's state: the run at work, the run that explains the state, or the readiness. Pure.
+ * The text beside a cluster's state on the front page. It describes the active run, or else the last run or the result
+ * of the scheduled readiness check. Pure.
  *
  * @param sign null if the text needs nobody's attention
  * @param runId the run to link to; null if there is none, or the cluster's button opens it
@@ -41,7 +42,7 @@ record Activity(@Nullable Sign sign, String text, String detail, @Nullable Strin
     }
 
     /**
-     * A site has no state, so its last run counts until a newer readiness is known.
+     * A site has no state of its own, so it shows its last run until a newer readiness check exists.
      *
      * @param members the clusters of the site
      */

@@ -36,7 +36,10 @@ public record ClusterDetail(
         return row.cluster().state().valid().map(ShownState::of);
     }
 
-    /** Advice such as "Switch them on" must not read as an order to do by hand what the offered runbook does safely. */
+    /**
+     * Returns a problem's advice, and points to the offered runbook if that fixes it. Otherwise "Switch them on" would
+     * read as an instruction to do by hand what the runbook does safely.
+     */
     public String adviceFor(ShownState.Problem problem) {
         Remedy named = problem.remedy();
         return remedy().filter(button -> named != null

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about a cluster. Its state outranks its last run, which counts only while no newer state exists. Pure.
+ * What is currently known about a cluster. Its last run counts only until a newer state has been checked. Pure.
  *
  * @param use null if no run holds the cluster lock
  * @param last the ended run that says most about the cluster, see {@code LastRuns}; null before the first

@@ -7,11 +7,11 @@ import io.quiesce.web.history.Tone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's hold on a cluster.
+ * The run that holds a cluster's lock.
  *
  * @param holder null if the run's history is gone
  * @param asks whether the run waits for a person
- * @param kept why the lease outlasts its run; null if it does not
+ * @param kept why the lock outlasts its run; null if it does not
  */
 record ClusterUse(Lease lease, @Nullable RunFacts holder, boolean asks, @Nullable KeptReason kept) {
 

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  * The first lines of the front page: the worst state first, then runs at work, then questions. It is green only if
  * every cluster serves data and no run holds one. Pure.
  *
- * @param detail what is left for the second line
+ * @param detail the second line
  */
 record Headline(Sign sign, String sentence, String detail) {
 
-    /** How many of many clusters are named for their state, and for their run. The page lists them all. */
+    /** How many clusters are named for their problems, and how many for their active runs. The page lists them all. */
     private static final int NAMED = 3;
 
     /** A green headline tells the age of a check that is older than this. */
@@ -96,7 +96,7 @@ record Headline(Sign sign, String sentence, String detail) {
 
     private static List<Statement> firstFew(List<Statement> all, String predicate) {
         int more = all.size() - NAMED;
-        // to name one more is as short as to count it
+        // naming a single further cluster takes no more room than counting it
         if (more <= 1) {
             return all;
         }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Collects what the front page says about the inventory. Thread-safe; sends no query. */
+/** Collects the inventory's errors and warnings for the front page. Thread-safe; sends no query. */
 @Component
 final class InventoryNotices {
 

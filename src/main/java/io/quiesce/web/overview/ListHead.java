@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The beginning of a list.
  *
- * @param more how many there are beyond it
+ * @param more the number of omitted entries
  */
 record ListHead<T>(List<T> first, long more) {
 

@@ -9,7 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one button of a cluster. It follows the state, and the last run only where no check knows better. Pure.
+ * The primary button of a cluster. It offers the remedy for the checked state. If the state is unknown, it offers the
+ * follow-up runbook of the last run. Pure.
  *
  * @param start null unless the kind is {@code START}
  */

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** Writes times as briefly as the moment of reading allows. The clock in the bar names the zone. */
+/** Formats times relative to now, as briefly as possible. The clock in the navigation bar shows the time zone. */
 public record PageTime(Instant now, ZoneId zone) {
 
     /** Formats the time since {@code moment} roughly, so that the text rarely changes. */

@@ -2,7 +2,7 @@ package io.quiesce.web.overview;
 
 import io.quiesce.web.history.Tone;
 
-/** The signs of the front page, the gravest first. A name is that of a class in the style sheets. */
+/** The status icons of the front page, the most severe first. Each name is also a CSS class. */
 enum Sign {
     bad,
     warning,
@@ -22,7 +22,7 @@ enum Sign {
         return valueOf(tone.name());
     }
 
-    /** Returns the classes that draw the sign: that of a check where there is one, or else that of a run. */
+    /** Returns the icon's CSS classes: those of a check status if one fits, or else those of a run status. */
     public String icon() {
         return switch (this) {
             case bad -> "q-status q-status-critical";

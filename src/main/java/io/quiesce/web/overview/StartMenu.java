@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What <i>Start a runbook…</i> offers for a cluster. Pure.
+ * The entries of a cluster's menu <i>Start a runbook…</i>, split into those that make sense now and the rest. Pure.
  *
- * <p>A runbook whose good end names another as {@code next} takes something down, and that other one brings it back.
- * The menu only advises: its knowledge may be old, so each runbook can still be started.
+ * <p>If a runbook's successful end names another as {@code next}, the first counts as a shutdown and the second as its
+ * restart. The menu only advises: its facts may be stale, so every runbook can still be started.
  */
 record StartMenu(List<StartableRunbook> possible, List<NotNow> notNow) {
 
-    /** How long a sighting is trusted. A person may have switched a host on since. */
+    /** How long a probe that found a host off is trusted. Somebody may have powered it on since. */
     private static final Duration FRESH = Duration.ofMinutes(15);
 
     record NotNow(StartableRunbook runbook, String why) {}

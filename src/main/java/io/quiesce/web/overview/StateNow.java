@@ -51,7 +51,7 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
         return checking && valid().isEmpty();
     }
 
-    /** Returns when an unknown state was last known. */
+    /** If the state is unknown, returns when the cluster last answered. */
     public Optional<Instant> lastAnswer() {
         return is(Service.UNKNOWN) ? valid().map(ClusterState::lastAnswerAt) : Optional.empty();
     }

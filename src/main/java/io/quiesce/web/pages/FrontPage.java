@@ -55,7 +55,7 @@ final class FrontPage {
     }
 
     /**
-     * Shows the front page. A user who may not look at runs sees only what is not deployed or released.
+     * Shows the front page. A user who may not view runs sees only what is not deployed or released.
      *
      * @param all whether long lists are shown in full
      */

@@ -57,7 +57,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
     @Override
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception problem) {
-        // a path without a controller is refused too, if the visitor may not look at what is below it
+        // a path without a controller is refused too, if the visitor may not view what is below it
         boolean isForPrograms = request.getServletPath().startsWith(Routes.ROOT)
                 || (handler instanceof HandlerMethod method
                         ? method.getBeanType().isAnnotationPresent(RestController.class)

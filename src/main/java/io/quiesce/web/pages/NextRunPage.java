@@ -141,7 +141,7 @@ final class NextRunPage {
                 .orElseGet(() -> askOrStart(button, run.cluster(), run.reason(), remaining.values(runId), request));
     }
 
-    /** Leads to the start form if that asks for more than the button knows. */
+    /** Redirects to the start form if the runbook needs more values than the button supplies. */
     private ModelAndView start(StartButton button, String cluster, String offered, HttpServletRequest request) {
         if (!starter.needsForm(button)) {
             return askOrStart(
@@ -155,7 +155,7 @@ final class NextRunPage {
                 "redirect:" + form.encode().buildAndExpand(values).toUriString());
     }
 
-    /** @param values their reason counts only for a program that sends none */
+    /** @param values the start variables; their reason is used only if the request has none */
     private ModelAndView askOrStart(
             StartButton button,
             String cluster,

@@ -8,7 +8,7 @@ import java.util.List;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lets an administrator see whether notices arrive. */
+/** Lets an administrator see whether notifications arrive. */
 @RestController
 final class NoticeApi {
 
@@ -18,7 +18,7 @@ final class NoticeApi {
         this.test = test;
     }
 
-    /** Sends one test notice to every group and returns the result of each delivery. */
+    /** Sends one test notification to every group and returns the result of each delivery. */
     @PostMapping("/notices/test")
     List<Result> test(Visitor visitor) {
         visitor.require(Privilege.TEST_NOTICES);

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The JSON API for stepping into a run: abort it, try again, or give its cluster back. */
+/** The JSON API for intervening in a run: abort it, retry a stuck step, or release its cluster lock. */
 @RestController
 final class RunControlApi {
 

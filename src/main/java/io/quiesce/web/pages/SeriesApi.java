@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The JSON API for steering a series at work. */
+/** The JSON API for controlling an active series: pause, resume, skip and requeue. */
 @RestController
 final class SeriesApi {
 
@@ -73,7 +73,7 @@ final class SeriesApi {
         return receipt(runId, control.requeue(runId, body.turn(), person), body.turn() + " is back in the series.");
     }
 
-    /** Returns the person, who may steer this run. */
+    /** Checks that the run exists and that the visitor may control it, and returns the visitor's login. */
     private String permitted(String runId, Visitor visitor) {
         privileges.requireOnRun(visitor, Privilege.STEER_SERIES, runId);
         if (runs.rootOf(runId).isEmpty()) {

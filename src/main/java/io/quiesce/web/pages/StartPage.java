@@ -101,7 +101,10 @@ final class StartPage {
         }
     }
 
-    /** An editor can only plan. Others ask for that with a parameter that no field of a form can be named like. */
+    /**
+     * A visitor who may not start runs can only plan. Others ask for that with {@code plan-only}, a name that no form
+     * field can have.
+     */
     private boolean isPlanOnly(Map<String, String> parameters, Visitor visitor, String cluster) {
         return parameters.containsKey("plan-only") || !privileges.mayStart(visitor, cluster);
     }
@@ -130,7 +133,7 @@ final class StartPage {
                 .addObject("hold", holds.all().get(form.cluster()));
     }
 
-    /** Both names are known ones by now, and need no escaping. */
+    /** Redirects to Tasklist's start form. The key and the cluster are already validated, and need no escaping. */
     private static ModelAndView inTasklist(String key, String cluster, boolean planOnly) {
         if (planOnly) {
             throw RequestRefused.wrong(

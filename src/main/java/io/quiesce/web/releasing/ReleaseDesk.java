@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Answers the requests about releases. Thread-safe. */
+/** Lists edited runbooks and records their release, which is a second person's review of the edit. Thread-safe. */
 @Component
 public final class ReleaseDesk {
 

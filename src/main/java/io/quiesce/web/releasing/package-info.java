@@ -1,4 +1,4 @@
-/** Shows edited runbooks and takes their release, alike for the pages and the API. */
+/** Shows edited runbooks and records their release, for both the pages and the API. */
 @NullMarked
 package io.quiesce.web.releasing;
 

@@ -20,7 +20,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class CamundaRest {
 
-    /** Jersey's own mappers answer malformed JSON in plain text. Beside Camunda's, chance would decide which of them does. */
+    /**
+     * Omits Jersey's exception mappers, which answer malformed JSON in plain text. If they were registered beside
+     * Camunda's, chance would decide which one answers.
+     */
     static final class Resources extends CamundaJerseyResourceConfig {
 
         @Override

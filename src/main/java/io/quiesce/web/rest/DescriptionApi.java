@@ -8,7 +8,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the OpenAPI description. {@code OpenApiTest} makes the file from the controllers, so the start pays nothing. */
+/** Serves the OpenAPI description. {@code OpenApiTest} generates the file, so it costs no time at startup. */
 @RestController
 final class DescriptionApi {
 

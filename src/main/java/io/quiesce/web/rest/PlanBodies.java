@@ -7,12 +7,12 @@ import io.quiesce.core.basics.Json;
 import java.util.List;
 import java.util.Map;
 
-/** Converts the stored view of a plan, which lacks the parts that do not apply. Pure. */
+/** Converts the stored view of a plan to the API's type. The view omits fields that do not apply. Pure. */
 final class PlanBodies {
 
     private static final String SUBJECT = "the plan of a run";
 
-    /** The sentences of a view, each with the text that it goes into. */
+    /** The fields of the view that become notes, each with its sentence template. */
     private static final List<Map.Entry<String, String>> NOTES = List.of(
             Map.entry("irreversible", "%s"),
             Map.entry("others", "%s"),

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts questions and answers. Pure. */
+/** Converts questions to the API's types, and answers to form variables. Pure. */
 final class QuestionBodies {
 
     private QuestionBodies() {}

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Converts runs. Pure. */
+/** Converts runs to the API's types. Pure. */
 final class RunBodies {
 
     private RunBodies() {}
@@ -59,7 +59,7 @@ final class RunBodies {
         };
     }
 
-    /** On a page, the button of the next runbook completes an advice that ends with a colon. */
+    /** Advice that ends with a colon leads to a button on the page. The API names that button's runbook instead. */
     private static String advice(RunSummary summary) {
         NextRunbook next = summary.next();
         return next != null && summary.todo().endsWith(":")

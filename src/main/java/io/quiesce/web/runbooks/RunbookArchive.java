@@ -73,7 +73,7 @@ record RunbookArchive(DeployedVersion version, List<DeployedFile> files, FileSet
         return entries;
     }
 
-    /** An editor has chosen the name, and it must not lead out of the folder on any system. */
+    /** Sanitises a path that an editor chose, so that it cannot escape the folder on any operating system. */
     private static String safePath(String path) {
         return path.replaceAll("[^\\p{L}\\p{N}_ ./-]|(?<![^/])[. /]", "_");
     }

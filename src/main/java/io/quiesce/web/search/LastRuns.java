@@ -19,14 +19,15 @@ import org.springframework.stereotype.Component;
 
 /**
  * Finds the run that determines a cluster's state: the latest one that left something to bring back, or else the latest
- * one. For example, an aborted service check must not hide that an earlier run switched a server off.
+ * one. For example, an aborted service check must not hide that an earlier run switched a node off.
  */
 @Component
 public final class LastRuns implements RunResults {
 
     /**
      * A run on the whole cluster counts only while it is among this many latest runs: later work suggests that somebody
-     * brought the cluster back by hand. Such work says nothing of one stopped server, so a run on a node never ages.
+     * brought the cluster back by hand. Such work says nothing of one stopped node, so this limit does not apply to a
+     * run on a single node.
      */
     private static final int RECENT = 5;
 

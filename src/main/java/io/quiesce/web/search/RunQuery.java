@@ -29,9 +29,9 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param to the latest start, exclusive
  * @param page the page number, starting at 1
  * @param given the request parameters. {@code node}: one that the run is about or has sent anything to. {@code person}:
- *     who started, aborted or deleted the run, decided anything in it or gave its cluster back. {@code outcome}: the id
- *     of the end event that the run reached. {@code changed}: {@code yes} for runs that sent a change. {@code kind}: one of
- *     {@link #KINDS}; without it, routine runs are left out
+ *     who started, aborted or deleted the run, decided anything in it or released its cluster lock. {@code outcome}:
+ *     the id of the end event that the run reached. {@code changed}: {@code yes} for runs that sent a change.
+ *     {@code kind}: one of {@link #KINDS}; without it, routine runs are left out
  */
 public record RunQuery(
         int version,
@@ -201,7 +201,10 @@ public record RunQuery(
         return !Set.of("sort", "page").containsAll(given.keySet());
     }
 
-    /** A series stands for its children, unless the search is for something that only a child may have. */
+    /**
+     * Whether the results include the child runs of a series. They do only for the kind {@code all}, or for a filter
+     * that a child may match while its parent does not.
+     */
     boolean findsChildren() {
         return value("kind").equals("all")
                 || Stream.of("text", "node", "runbook", "outcome").anyMatch(given::containsKey);

@@ -19,7 +19,7 @@ public record WordRange(byte[] from, byte[] to, boolean isWhole) {
         return upTo(beginning, AFTER_ALL_LETTERS);
     }
 
-    /** This word and no longer one. */
+    /** Matches exactly this word. */
     public static WordRange whole(String word) {
         return upTo(word, (byte) 0);
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The child that a series waits for.
+ * The active child run of a series.
  *
  * @param turn the name of its node or batch
  * @param step the name of the activity that it is in; empty between two
  * @param asks whether it waits for a person
  * @param broken whether it has an incident
  * @param progress what its wait last saw; null unless it is in a wait that takes samples
- * @param timeout when its wait or its reboot has taken too long; null if that is not known
+ * @param timeout when its wait or its reboot times out; null if that is not known
  * @param changes what it has sent so far, the earliest first
  */
 public record CurrentChild(

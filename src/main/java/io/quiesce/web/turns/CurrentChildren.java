@@ -60,7 +60,10 @@ final class CurrentChildren {
         return new Found(current, stage);
     }
 
-    /** The innermost phase or staged step says most. The steps inside a shared phase have names such as "Run the command". */
+    /**
+     * Returns the name of the innermost active phase, or step with a stage. The steps inside a shared phase have
+     * generic names such as "Run the command".
+     */
     private static String step(List<TimelineSpan> spans, Stages stages) {
         List<TimelineSpan> active =
                 spans.stream().filter(span -> span.ended() == null).toList();
@@ -81,7 +84,7 @@ final class CurrentChildren {
                         drain.progressSentence(now), drain.left(), drain.total(), drain.updated()));
     }
 
-    /** A retry waits anew, from the start of its step. */
+    /** Returns when the earliest pending reboot times out. A retry restarts the timeout at the start of its step. */
     private Optional<Instant> timeoutOfReboot(ChildRun child, List<TimelineSpan> spans, List<NodeReboot> reboots) {
         Instant stepBegan = spans.isEmpty()
                 ? child.startedAt()

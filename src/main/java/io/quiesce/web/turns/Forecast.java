@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * When a series will end, going by the turns that are done. Pure.
+ * The estimated end of a series, based on the durations of its finished turns. Pure.
  *
- * @param unreached how many turns will not begin, because it is too late by then
+ * @param unreached how many turns will not begin, because the series' deadline will have passed
  */
 public record Forecast(Instant end, int unreached, long fastestMillis, long slowestMillis) {
 

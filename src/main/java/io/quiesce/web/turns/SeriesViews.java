@@ -171,7 +171,7 @@ public final class SeriesViews {
                 .toList();
     }
 
-    /** Until the child has probed the node, its plan-only run knows the kernel. */
+    /** Falls back to the kernel that the plan-only run saw, until the child run has probed the node. */
     private static Kernel kernel(TurnProgress turn, String node, Map<List<String>, Kernel> kernels) {
         return Stream.concat(Stream.ofNullable(turn.child()), Stream.ofNullable(turn.planRun()))
                 .flatMap(run -> Stream.ofNullable(kernels.get(List.of(run.id(), node))))

@@ -16,7 +16,7 @@ record Stages(List<Stage> all, Map<String, String> labels, Map<String, String> n
 
     static final Stages NONE = new Stages(List.of(), Map.of(), Map.of());
 
-    /** A stage whose step may have nothing to do is not ticked off blindly. */
+    /** Patch and reboot stages may have nothing to do, so the page must not always show them as done. */
     enum Kind {
         PATCH,
         REBOOT,

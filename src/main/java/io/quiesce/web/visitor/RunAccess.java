@@ -23,7 +23,7 @@ import org.springframework.web.servlet.HandlerMapping;
 @Component
 final class RunAccess implements HandlerInterceptor {
 
-    /** The lists filter by the visitor, and the starts check the cluster's rules. */
+    /** These routes check access themselves: lists filter by the visitor, and starts apply the cluster's rules. */
     private static final Set<String> OPEN_TO_EDITORS = Set.of("/runs", "/runs.csv", Routes.RUNS, "/start/{key}");
 
     private static final Pattern BELOW_RUN = Pattern.compile("(%s)?/runs/\\{runId}(/.*)?".formatted(Routes.ROOT));
@@ -62,7 +62,7 @@ final class RunAccess implements HandlerInterceptor {
                 && isOwn(editor, runId);
     }
 
-    /** The API also accepts a short id, and names every run that it could mean. */
+    /** The API accepts an abbreviated id and reveals all runs that match it, so each must be the editor's own. */
     private boolean isOwn(String editor, String runId) {
         List<String> meant = rows.idsShortenedTo(runId);
         return (meant.isEmpty() ? List.of(runId) : meant).stream().allMatch(id -> ownPlans.contains(editor, id));

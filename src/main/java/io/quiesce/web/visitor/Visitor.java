@@ -69,8 +69,8 @@ public record Visitor(String person, Set<String> groups) {
     }
 
     /**
-     * Runs {@code act} without authentication, so that the engine checks no permissions. Our own code must have checked
-     * the person's right before.
+     * Runs {@code action} without authentication, so that the engine checks no permissions. Our own code must have
+     * checked the person's right before.
      */
     public static <T> T bypassingRights(IdentityService identity, Supplier<T> act) {
         Authentication before = identity.getCurrentAuthentication();

@@ -16,7 +16,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Checks who may look at our pages, and passes the logged-in {@link Visitor} to the methods of controllers. */
+/** Checks who may view our pages, and passes the logged-in {@link Visitor} to the methods of controllers. */
 @Component
 final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver {
 

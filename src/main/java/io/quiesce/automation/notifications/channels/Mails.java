@@ -21,7 +21,7 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.mail.javamail.MimeMessageHelper;
 import org.springframework.stereotype.Component;
 
-/** Sends notices through {@code spring.mail}. Mails are plain text, so that no user or host can inject markup. */
+/** Sends notifications through {@code spring.mail}. Mails are plain text, so that no user or host can inject markup. */
 @Component
 public final class Mails {
 

@@ -21,7 +21,9 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.stereotype.Component;
 
-/** Finds groups without an address and other missing notice settings, for the front page. Thread-safe, read-only. */
+/**
+ * Finds groups without an address and other missing notification settings, for the front page. Thread-safe, read-only.
+ */
 @Component
 public final class MissingAddresses {
 
@@ -49,7 +51,7 @@ public final class MissingAddresses {
         this.identity = identity;
     }
 
-    /** Returns one sentence for each gap; empty if every group has an address and notices have links. */
+    /** Returns one sentence for each gap; empty if every group has an address and notifications have links. */
     public List<String> sentences() {
         if (!settings.isOn()) {
             return List.of("No notifications are configured, so nobody is alerted when a run needs attention.");

@@ -3,7 +3,9 @@ package io.quiesce.automation.notifications.channels;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 
-/** A notice did not arrive, or may not have. The exception's message says why, but never has a webhook's address. */
+/**
+ * A notification did not arrive, or may not have. The exception's message says why, but never has a webhook's address.
+ */
 public final class NotDelivered extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package io.quiesce.automation.notifications.channels;
 
 import java.util.List;
 
-/** The notice settings are invalid. The message lists every fault, one per line, and contains no secret. */
+/** The notification settings are invalid. The message lists every fault, one per line, and contains no secret. */
 @SuppressWarnings("serial") // thrown at the start of the application and printed; never serialised
 public final class NoticeFaults extends RuntimeException {
 

@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings of notices. {@link Receivers} validates them, because this constructor must not throw. Spring would
- * print the exception with the last value it read, which may be the secret address of a webhook.
+ * The settings of notifications. {@link Receivers} validates them, because this constructor must not throw. Spring
+ * would print the exception with the last value it read, which may be the secret address of a webhook.
  *
  * @param from the sender of mails
  * @param remindAfter the age of a question at the first reminder

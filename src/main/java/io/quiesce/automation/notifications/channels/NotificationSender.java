@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Hands a notice to the mail server or to a webhook. */
+/** Hands a notification to the mail server or to a webhook. */
 @Component
 public final class NotificationSender {
 

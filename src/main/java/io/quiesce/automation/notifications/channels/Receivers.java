@@ -130,8 +130,8 @@ public final class Receivers {
     }
 
     /**
-     * Returns the groups to ask for something that a cluster may reserve for its own. Those replace the roles only if one
-     * of them has an address, so that a reservation never silences a question.
+     * Returns the groups to notify. A cluster's own groups replace the default roles only if one of them has an
+     * address. Otherwise both are returned, so that the question still reaches somebody.
      */
     public List<String> toAsk(List<String> ofCluster, List<String> roles) {
         return routes(ofCluster).isEmpty()

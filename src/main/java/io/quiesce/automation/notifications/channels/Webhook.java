@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A server that accepts notices as JSON.
+ * A server that accepts notifications as JSON.
  *
  * @param proxy empty if none is configured, in which case the JVM's own proxy settings apply
  */

@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** The JSON formats of webhooks. In all of them, the texts of a notice cannot inject markup, links or mentions. */
+/**
+ * The JSON formats of webhooks. In all of them, the texts of a notification cannot inject markup, links or mentions.
+ */
 public enum WebhookForm {
 
     /** Our own, with each fact as a field. */
@@ -154,7 +156,7 @@ public enum WebhookForm {
             };
         }
 
-        /** A lifetime counts from the sending, because retries may delay a notice by more than its lifetime. */
+        /** A lifetime counts from the sending, because retries may delay a notification by more than its lifetime. */
         private static Instant end(Notice notice, Instant sentAt) {
             if (notice.stage() == NoticeStage.OVER) {
                 return notice.at();
@@ -169,7 +171,10 @@ public enum WebhookForm {
         }
     };
 
-    /** The lifetime of an open matter's alert. Exceeds the longest pause between the reminders that renew it. */
+    /**
+     * The lifetime of the alert for a question or stuck step. Exceeds the longest pause between the reminders that
+     * renew it.
+     */
     private static final Duration OPEN = Duration.ofDays(2);
 
     /** The lifetime of an alarm's alert if nothing resolves it. No backup battery lasts longer. */

@@ -13,19 +13,20 @@ import java.util.List;
  * The content of a message, the same for all groups and for mail and webhook. Users, diagrams and hosts supply its
  * texts.
  *
- * @param run the id of the run; empty if the notice belongs to no run
- * @param subject the key of the matter, such as the id of the task, the incident or the run
+ * @param run the id of the run; empty if the notification belongs to no run
+ * @param subject the key of the notification thread, such as the id of the task, the incident or the run
  * @param node the node that the run is about; empty if it is about the whole cluster
- * @param what the name of the question or step, how the run ended, or the headline of any other notice
- * @param question the question in one sentence; empty if there is none, or if an earlier release stored the notice
+ * @param what the name of the question or step, how the run ended, or the headline of any other notification
+ * @param question the question in one sentence; empty if there is none, or if an earlier release stored the
+ *     notification
  * @param detail further text; may be empty
  * @param mayAnswer the groups and people who can answer or help
  * @param takenBy who has claimed the question; empty if it is unclaimed
- * @param since when the matter arose, or when the run ended
- * @param at when this notice was created
+ * @param since when the thread began, or when the run ended
+ * @param at when this notification was created
  * @param link the URL of the question or the run; empty if {@code quiesce.address} is not set
- * @param startedBy who started the run; empty if the notice leaves that out
- * @param reason why the person started the run; empty if the notice leaves that out
+ * @param startedBy who started the run; empty if the notification leaves that out
+ * @param reason why the person started the run; empty if the notification leaves that out
  */
 public record Notice(
         NoticeKind kind,
@@ -64,7 +65,7 @@ public record Notice(
                 "");
     }
 
-    /** Creates a notice that needs no answer, and names no node or runbook. */
+    /** Creates a notification that needs no answer, and names no node or runbook. */
     public static Notice news(
             NoticeKind kind,
             String run,
@@ -78,7 +79,7 @@ public record Notice(
                 kind, FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link, "", "");
     }
 
-    /** Returns a copy that continues an earlier notice, which had this subject and start. */
+    /** Returns a copy that continues an earlier notification, which had this subject and start. */
     public Notice following(String firstSubject, Instant firstSince, NoticeStage next) {
         return new Notice(
                 kind,
@@ -100,7 +101,7 @@ public record Notice(
                 reason);
     }
 
-    /** Returns a copy that says that the matter is over. */
+    /** Returns a copy that closes the notification thread. */
     public Notice allClear(String how, Instant now) {
         return new Notice(
                 kind, OVER, run, subject, cluster, node, runbook, what, question, how, List.of(), "", since, now, link,

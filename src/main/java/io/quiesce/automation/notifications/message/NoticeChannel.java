@@ -1,5 +1,6 @@
 package io.quiesce.automation.notifications.message;
 
+/** How a notification is delivered. */
 public enum NoticeChannel {
     MAIL,
     WEBHOOK

@@ -1,5 +1,6 @@
 package io.quiesce.automation.notifications.message;
 
+/** What a notification is about. */
 public enum NoticeKind {
     /** A question that waits for a person. */
     QUESTION,
@@ -11,6 +12,6 @@ public enum NoticeKind {
     ALARM,
     /** Information from a runbook that needs no answer. */
     MESSAGE,
-    /** An administrator wants to know whether notices arrive. */
+    /** An administrator wants to know whether notifications arrive. */
     TEST
 }

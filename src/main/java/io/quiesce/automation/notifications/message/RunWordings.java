@@ -2,7 +2,7 @@ package io.quiesce.automation.notifications.message;
 
 import java.util.Optional;
 
-/** Describes runs in the same words as the run pages. The package {@code runs} implements this interface. */
+/** Describes runs in the same words as the run pages. The package {@code web.history} implements this interface. */
 public interface RunWordings {
 
     /** Returns empty if the run is no longer stored. */

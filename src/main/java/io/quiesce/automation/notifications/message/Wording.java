@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Builds the sentences of a notice. The caller must escape them as the receiver requires. */
+/** Builds the sentences of a notification. The caller must escape them as the receiver requires. */
 public final class Wording {
 
     private Wording() {}
@@ -51,7 +51,7 @@ public final class Wording {
         };
     }
 
-    /** Returns the details of the notice by label, without the blank ones. */
+    /** Returns the details of the notification by label, without the blank ones. */
     public static Map<String, String> facts(Notice notice) {
         Map<String, String> facts = new LinkedHashMap<>();
         if (notice.kind() != NoticeKind.TEST) {

@@ -92,7 +92,10 @@ public final class AuditExport implements SealedFiles, Closeable {
         };
     }
 
-    /** An archive describes each file twice: in its index, which was verified, and before the data. Programs use either. */
+    /**
+     * Returns the first file whose local entry differs from the archive's index. Only the index was verified, but an
+     * unzip program may use either.
+     */
     private Optional<String> unpackedOtherwise(ZipFile index) throws IOException {
         try (ZipInputStream data = new ZipInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
             long files = 0;

@@ -62,7 +62,7 @@ public final class ChainVerifier {
         try (Stream<String> names = files.names()) {
             names.forEach(this::checkName);
         }
-        // an empty chain proves nothing, so seal 1 is always due
+        // an empty chain proves nothing, so seal 1 is always required
         PrimitiveIterator.OfLong numbers = LongStream.concat(
                         LongStream.of(1), present.seals().filter(number -> number > 1))
                 .iterator();
@@ -89,7 +89,7 @@ public final class ChainVerifier {
                 || SealedFiles.runIn(name).isPresent()
                 || name.equals(SealedFiles.SIGNERS)
                 || name.equals(SealedFiles.SCRIPT);
-        // an archive can hold a name twice, and each program picks another one
+        // an archive can hold a name twice, and each program may pick a different entry
         if (!known || !present.add(name)) {
             add(new SealFault(ADDED, file(name)));
         }
@@ -133,7 +133,7 @@ public final class ChainVerifier {
         checkRecords(seal);
     }
 
-    /** A predecessor that could not be read has its own fault already. */
+    /** Whether the seal links to its predecessor. An unreadable predecessor passes, because it is already reported. */
     private boolean follows(Seal seal) {
         if (seal.number() == 1) {
             return seal.previous().equals(Seal.NO_PREVIOUS);

@@ -15,7 +15,7 @@ final class FileNames {
     private static final int FILES_PER_SEAL = 3;
     private static final int SEALS_PER_PAGE = 1_024;
 
-    /** In pages, so that a single high number takes no room. */
+    /** The bits are split into pages, so that a single high seal number does not allocate a huge set. */
     private final Map<Long, BitSet> pages = new TreeMap<>();
 
     private final Set<String> others = new LinkedHashSet<>();

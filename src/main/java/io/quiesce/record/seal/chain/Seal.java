@@ -31,7 +31,7 @@ public record Seal(
 
     public static final int MAX_EVENTS = 1_000;
 
-    /** It becomes the name of a file, which must not be hidden. */
+    /** An id or name in a seal. It becomes a file name, so it must not start with a dot. */
     static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,63}");
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");

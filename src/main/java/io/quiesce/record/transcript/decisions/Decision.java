@@ -28,7 +28,7 @@ public record Decision(
     /** Who confirmed a forceful choice, and at which task. */
     public record Confirmation(String person, String taskId) {}
 
-    /** Whether this choice was made and counts. */
+    /** Whether this choice was made and, if it is forceful, confirmed. */
     public boolean is(String wanted) {
         return choice.equals(wanted) && (!forceful || confirmation.isPresent());
     }
@@ -54,7 +54,7 @@ public record Decision(
         return scope.unclear();
     }
 
-    /** Begins an object that stands for a change which a skip accepts. Such a skip leaves nothing out. */
+    /** The prefix of an object that stands for an accepted change. A skip with such an object omits no work. */
     public static final String ACCEPTED = "accepted on ";
 
     /** Whether a person has skipped work, and not only accepted a change. */

@@ -22,7 +22,7 @@ public final class ReleasedDecisions {
 
     private static final Pattern WORD_START = Pattern.compile(" (\\w)");
 
-    /** The labels that matter to a decision and are not their bean's name in words. */
+    /** The step labels that decisions depend on, and whose bean name is not simply the label in camel case. */
     private static final Map<String, String> BEAN_BY_LABEL = Map.of(
             "Run command on nodes", "runCommand",
             "Wait until", "sampleCommand",
@@ -41,8 +41,8 @@ public final class ReleasedDecisions {
     /**
      * A row of the decision table.
      *
-     * @param isReleased whether the typed columns are null
-     * @param confirmTaskId the task at which a second person was asked; empty in a released row
+     * @param isReleased whether an earlier release wrote the row, so that its typed columns are null
+     * @param confirmTaskId the task at which a second person was asked; empty in a legacy row
      */
     public record StoredRow(Decision decision, boolean isReleased, String task, String confirmTaskId, String shown) {
 
@@ -62,7 +62,7 @@ public final class ReleasedDecisions {
         return Question.withId(task).orElse(task.startsWith("Task_DecideLong") ? Question.LONG_WAIT : Question.CUSTOM);
     }
 
-    /** Returns the decisions of a run's rows, with scope and confirmation filled in for released rows. */
+    /** Returns the decisions of a run's rows, with scope and confirmation filled in for legacy rows. */
     public static List<Decision> complete(List<StoredRow> rows) {
         Map<Integer, StoredRow> confirmations = confirmationsByRequest(rows);
         List<Decision> decisions = new ArrayList<>();
@@ -75,7 +75,10 @@ public final class ReleasedDecisions {
         return decisions;
     }
 
-    /** A confirmation showed who had asked for what. It belongs to the latest released row that fits. */
+    /**
+     * Pairs each confirmation with the latest earlier legacy row that has the requester and choice which its form
+     * showed. The key is that row's index.
+     */
     private static Map<Integer, StoredRow> confirmationsByRequest(List<StoredRow> rows) {
         Set<String> ofTypedRequests =
                 rows.stream().map(StoredRow::confirmTaskId).collect(Collectors.toSet());
@@ -139,7 +142,8 @@ public final class ReleasedDecisions {
     }
 
     /**
-     * Returns what a force covers if only the rows of a released form are known: exactly these, even if they were cut.
+     * Returns the scope of a forced decision if only the rows of an earlier release's form are known. It covers exactly
+     * those rows, even if the list was truncated.
      *
      * @param drain the drain that the first person saw; missing if there was none
      * @param rows the rows that the second person sees
