@@ -10,15 +10,16 @@ import java.util.stream.Stream;
 /**
  * The clusters, nodes and sites that Quiesce manages. No site has the name of a cluster. Thread-safe.
  *
- * <p>The server's inventory follows its file, so keep the inventory and not its answers. A cluster or site does not
- * change while a run holds its lock.
+ * <p>The server reloads the inventory when its file changes, so do not cache what these methods return. A cluster or
+ * site does not change while a run holds its lock.
  */
 public final class Inventory {
 
     /**
      * What an inventory holds at one moment.
      *
-     * @param approvals by the name of a cluster or site. They stand apart, because they change under a lock too
+     * @param approvals by the name of a cluster or site. They are kept separately, because changes to them take effect
+     *     even while the cluster is locked
      */
     public record Entries(List<Cluster> clusters, List<Site> sites, Map<String, ApprovalKeys> approvals) {
 
@@ -103,7 +104,7 @@ public final class Inventory {
     /**
      * Returns a cluster or site that existed when the calling run began.
      *
-     * @throws IllegalStateException if the inventory has lost it since, as it can under a run without a lock
+     * @throws IllegalStateException if it has been removed since, which can happen during a run without a lock
      */
     public Cluster require(String name) {
         return clusterOrSite(name)

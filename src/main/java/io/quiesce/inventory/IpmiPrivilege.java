@@ -2,7 +2,7 @@ package io.quiesce.inventory;
 
 import java.util.Locale;
 
-/** The privilege level that an IPMI login requests. The controller rejects too high a level like a wrong password. */
+/** The privilege level that an IPMI login requests. The BMC rejects too high a level like a wrong password. */
 public enum IpmiPrivilege {
     ADMINISTRATOR,
     OPERATOR,

@@ -12,9 +12,10 @@ import java.util.Set;
  * @param address a host name or an IP address
  * @param port the SSH port, 1 to 65535
  * @param roles the roles according to the inventory; the actual roles are read from the node
- * @param power empty if the inventory gives no power control; the node can then only be asked to shut down
+ * @param power empty if the inventory gives no means of switching power; the node can then only be asked to shut down
  * @param facts the node's own facts, such as its rack, without those of its cluster
- * @param silence the matchers of its silences: a regular expression for each label; none if it gets no silence
+ * @param silence the matchers of its Alertmanager silences: a regular expression for each label; none if it gets no
+ *     silence
  */
 public record Node(
         String name,
@@ -42,7 +43,7 @@ public record Node(
         this(name, address, port, roles, ssh, power, Map.of(), RebootSettings.DEFAULTS, Map.of());
     }
 
-    /** A node without power control. */
+    /** A node without a BMC or any other means of switching power. */
     public Node(String name, String address, int port, Set<Role> roles, SshAccess ssh) {
         this(name, address, port, roles, ssh, Optional.empty());
     }
@@ -57,7 +58,7 @@ public record Node(
         return power.flatMap(PowerControl::controller).isPresent();
     }
 
-    /** Returns the address of the node's management controller; empty if the node has none. */
+    /** Returns the address of the node's BMC; empty if the node has none. */
     public String controller() {
         return power.flatMap(PowerControl::controller).orElse("");
     }

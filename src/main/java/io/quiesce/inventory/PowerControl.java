@@ -4,20 +4,23 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The means to switch a node on. Only a management controller can also read and cut its power. */
+/**
+ * How a node is switched on: by its BMC, or else by Wake-on-LAN or by hand. Only a real BMC can also read the power
+ * state and cut the power.
+ */
 public sealed interface PowerControl {
 
-    /** Returns the controller's address for display; empty if there is none. Equal values mean the same controller. */
+    /** Returns the BMC's address for display; empty if there is none. Equal values mean the same BMC. */
     default Optional<String> controller() {
         return Optional.empty();
     }
 
     /**
-     * The node's management controller, reached over HTTPS.
+     * The node's BMC, reached over HTTPS.
      *
-     * @param url the controller's root, without {@code /redfish/v1}
-     * @param system the id of the system, if the controller has more than one
-     * @param certificate a PEM file with the controller's certificate or its CA, if the default trust store lacks it
+     * @param url the BMC's root, without {@code /redfish/v1}
+     * @param system the id of the system, if the BMC has more than one
+     * @param certificate a PEM file with the BMC's certificate or its CA, if the default trust store lacks it
      */
     record Redfish(
             URI url,
@@ -35,9 +38,9 @@ public sealed interface PowerControl {
     }
 
     /**
-     * The node's management controller, reached with {@code ipmitool}.
+     * The node's BMC, reached with {@code ipmitool}.
      *
-     * @param address the controller's host name or IP address
+     * @param address the BMC's host name or IP address
      * @param cipherSuite the number that {@code ipmitool -C} takes, 0 to 17
      * @param through the host on which {@code ipmitool} runs; empty for the engine's host
      */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The read-only runs that Quiesce starts by itself on a cluster.
  *
- * @param state how often the cluster's state is taken
+ * @param state how often the cluster's state is checked
  */
 public record Schedule(Optional<Timing> state, List<PlanOnly> readiness) {
 

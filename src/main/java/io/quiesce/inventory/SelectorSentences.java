@@ -4,7 +4,7 @@ import io.quiesce.inventory.NodeSelector.NodeSelection.BadSelector;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Words the refusals of {@link NodeSelector}. */
+/** Builds the error messages of {@link NodeSelector}. */
 final class SelectorSentences {
 
     private static final String EXPECTED =

@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public record Site(String name, List<List<String>> tiers, Schedule schedule, Optional<Duration> battery) {
 
-    /** Gives the runbooks of sites their prefix. In an inventory without sites, a user's stack may have this word. */
+    /**
+     * The pseudo-stack that gives site runbooks their id prefix. A user's stack may have the same name only if the
+     * inventory has no sites.
+     */
     public static final Stack STACK = Stack.called("site");
 
     public Site {

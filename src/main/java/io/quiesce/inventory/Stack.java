@@ -53,7 +53,7 @@ public record Stack(
         return WORD.matcher(text).matches();
     }
 
-    /** Whether the runbook belongs to this stack: its id begins with the stack's word and a hyphen. */
+    /** Whether the runbook belongs to this stack: its id begins with the stack's id and a hyphen. */
     public boolean isOf(String runbook) {
         return runbook.startsWith(id + "-");
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Names the clusters on which nothing can be started, usually because the word of their stack was guessed. Pure. */
+/** Warns of clusters for which no runbook can be started, usually because their stack is misnamed. Pure. */
 public final class StacksWithoutRunbook {
 
     private StacksWithoutRunbook() {}

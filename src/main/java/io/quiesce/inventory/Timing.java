@@ -38,7 +38,10 @@ public sealed interface Timing {
         public static final String EXPECTED = "five cron fields that match some day, such as \"0 6 * * mon-fri\", "
                 + "with * for the day of the month or for the day of the week";
 
-        /** Refuses a line that restricts both kinds of days: cron takes either of them, and this parser needs both. */
+        /**
+         * Refuses an expression that restricts both the day of the month and the day of the week. Cron runs when either
+         * matches, but Spring's parser only when both do.
+         */
         public static Optional<Cron> parse(String text) {
             String[] fields = text.split("\\s+", -1);
             if (fields.length != 5

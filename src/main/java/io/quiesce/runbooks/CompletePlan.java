@@ -20,7 +20,7 @@ record CompletePlan(Supplier<PlanCompletion> plans) implements ExecutionListener
         plans.get().complete(runId).ifPresent(view -> publish(view, runId, execution));
     }
 
-    /** If the approval is in a phase, its callers have variables of their own. */
+    /** Updates the plan's variables in this process and in each calling process, which has its own copies. */
     private static void publish(StoredView view, String runId, DelegateExecution execution) {
         String form = view.forForm(runId).toString();
         for (DelegateExecution scope = execution;

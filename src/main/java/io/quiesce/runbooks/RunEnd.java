@@ -39,9 +39,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Handles the end of a run. A run that reaches an end event releases its lease in the same transaction, unless its
- * effect is unknown. For a deleted run, a clean-up step looks at how far the run got, and then releases or keeps the
- * lease. A read-only run has no lease, and leaves nothing to clean up.
+ * Handles the end of a run. A run that reaches an end event releases its cluster lock in the same transaction, unless
+ * its effect is unknown. For a deleted run, a clean-up step checks how far the run got, and then releases or keeps the
+ * lock. A read-only run has no lock, and leaves nothing to clean up.
  */
 @Component
 final class RunEnd {
@@ -155,7 +155,7 @@ final class RunEnd {
         }
     }
 
-    /** A series must not count a node as done that is not back as it was. */
+    /** Whether changes of the run are still in effect. A series must not count such a node as done. */
     private boolean leavesOpenChanges(String runId) {
         return debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
                 .anyMatch(debt -> debt.kind() == DebtKind.OPEN_CHANGES);
@@ -174,7 +174,7 @@ final class RunEnd {
                 .with("remarks", remarks));
     }
 
-    /** Returns what the run still owes, and how often people have overridden it or one of its children. */
+    /** Returns the run's outstanding items, and how often people have overridden it or one of its children. */
     private List<String> remarks(String runId) {
         List<String> remarks = new ArrayList<>();
         debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()

@@ -60,7 +60,7 @@ import org.springframework.stereotype.Component;
  *   <li>An end that counts as done waits for the final check of its run.
  *   <li>A process that is not for Tasklist is a phase: it can be called, but not started by itself.
  *   <li>Each sequence flow taken is written to the transcript.
- *   <li>The end of a run, however it comes, gives its lease back.
+ *   <li>The end of a run, however it comes, is passed to {@link RunEnd}, which releases the cluster lock.
  * </ul>
  */
 @Component
@@ -114,7 +114,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
                     ExecutionListener.EVENTNAME_START, (ExecutionListener) RunbookParseListener::refuseUnlessCalled);
         } else if (inventory.clusters().stream()
                 .anyMatch(cluster -> cluster.stack().isStatusRunbook(process.getKey()))) {
-            // people use Check now, so no list of runbooks offers it
+            // people start a status runbook with the button Check now, so no list of runbooks offers it
             process.setStartableInTasklist(false);
         }
     }
@@ -136,7 +136,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
                 .ifPresent(bean -> bindStep(activity, bean));
     }
 
-    /** Expressions know no bean, so this is the only way from a diagram to a step. */
+    /** Expressions cannot resolve beans, so this is the only way from a diagram to a step. */
     private void bindStep(ActivityImpl activity, String bean) {
         if (beans.isTypeMatch(bean, Step.class)) {
             activity.setActivityBehavior(work.getObject().behavior(bean));
@@ -172,7 +172,10 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         }
     }
 
-    /** The token of a read-only run waits here, without a task, until the run is ended. Under a standing approval it passes. */
+    /**
+     * Creates the user task only if a person must answer. A read-only run waits here without a task until it is ended.
+     * A run whose plan is covered by a standing approval continues at once.
+     */
     private final class AskIfNeeded extends UserTaskActivityBehavior {
 
         private final ActivityImpl activity;
@@ -229,7 +232,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
 
         @Override
         public void execute(ActivityExecution execution) throws Exception {
-            // a called process has no lock under its own id, so it is never due
+            // a called process has no lock under its own id, so it never gets a final check
             if (beans.getBean(FinalChecks.class).isDue(execution.getProcessInstanceId())) {
                 work.getObject().behavior(FinalChecks.STEP).execute(execution);
             } else {

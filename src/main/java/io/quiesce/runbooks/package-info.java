@@ -11,7 +11,7 @@
  *       refuses the rest.
  *   <li>A claim tells the others who is working on the task. It does not keep them from answering.
  *   <li>An answer may set only the fields that the task asks for, not the variables that steps write.
- *   <li>The second person of a forced act reads the first one's decision from the database, not from a variable.
+ *   <li>The second person of a forced change reads the first one's decision from the database, not from a variable.
  *   <li>{@code RefusalInterceptor} records every refused attempt and tells the requester the reason.
  * </ul>
  *
@@ -20,9 +20,9 @@
  * <ul>
  *   <li>Quiesce reads the folder every three seconds. The operating system does not report changes on a network
  *       mount.
- *   <li>Quiesce compares the contents of files, not their times. The clocks of two machines differ, and a copy may
- *       keep the time of its original.
- *   <li>Quiesce waits until two looks in a row are alike, and then deals with the whole folder. Otherwise a diagram
+ *   <li>Quiesce compares the contents of files, not their times. The clocks of two hosts differ, and a copy may keep
+ *       the time of its original.
+ *   <li>Quiesce waits until two consecutive polls agree, and then deals with the whole folder. Otherwise a diagram
  *       could be deployed with the shipped form, because its own form is still being copied.
  *   <li>Quiesce undeploys nothing when a file vanishes. A network mount that comes late looks like an empty folder.
  * </ul>

@@ -18,7 +18,7 @@ public record FinalCheck(
         rows = List.copyOf(rows);
     }
 
-    /** The first two make a run end with warnings. */
+    /** The verdicts {@code lost} and {@code unknown} make a run end with warnings. */
     public enum Verdict {
         lost,
         unknown,
@@ -48,7 +48,7 @@ public record FinalCheck(
         }
     }
 
-    /** Returns the clause of each warning. */
+    /** Returns the distinct problems of the rows that are warnings. */
     public List<String> problems() {
         return problemsOf(rows);
     }

@@ -20,7 +20,7 @@ public final class Durations {
         return minutes / 60 + " h" + (minutes % 60 == 0 ? "" : " " + minutes % 60 + " min");
     }
 
-    /** For a wait that still grows: whole minutes, hours or days. */
+    /** For the length of an ongoing wait: whole minutes, hours or days. */
     public static String roughText(Duration duration) {
         long minutes = Math.max(0, duration.toMinutes());
         if (minutes < 1) {
@@ -32,7 +32,7 @@ public final class Durations {
         return minutes < 48 * 60 ? minutes / 60 + " h" : minutes / 60 / 24 + " days";
     }
 
-    /** For the time that something took: {@code 3 min 5 s}. The script of the pages writes the same. */
+    /** For the time that something took: {@code 3 min 5 s}. The pages' JavaScript uses the same format. */
     public static String exactText(Duration duration) {
         long seconds = Math.max(0, duration.plusMillis(500).toSeconds());
         if (seconds < 120) {

@@ -2,7 +2,7 @@ package io.quiesce.core.basics;
 
 import java.util.regex.Pattern;
 
-/** Keeps a text of several lines from passing its later lines off as Quiesce's own. Pure. */
+/** Marks the continuation lines of untrusted text, so that they cannot be mistaken for Quiesce's own output. Pure. */
 public final class FurtherLines {
 
     private static final Pattern BREAK = Pattern.compile("\\R");

@@ -4,7 +4,8 @@ package io.quiesce.core.basics;
 public interface SamePerson {
 
     /**
-     * Begins a key of the user's information in the engine, for each group of an account whose two logins may be two people. These groups count only for what was approved earlier.
+     * The prefix of the keys, in the engine's user information, that list the groups of an ambiguous account: one whose
+     * two logins may belong to different people. These groups keep earlier approvals valid, and grant nothing else.
      */
     String GROUP_IN_DOUBT = "quiesce.group-in-doubt.";
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class SecretMask {
 
-    /** Every secret that this process has fetched. It is static, because the log is. */
+    /** Every secret that this process has fetched. It is static, because logging is static too. */
     public static final SecretMask KNOWN = new SecretMask();
 
     /** A shorter value, such as {@code admin}, occurs in ordinary text. Masking it there would give it away. */
@@ -33,10 +33,13 @@ public final class SecretMask {
 
     private final Set<String> values = ConcurrentHashMap.newKeySet();
 
-    /** The forms without ignored characters, by their beginning. So the time for a text does not grow with their number. */
+    /**
+     * The printed forms of all secrets, without ignored characters, indexed by their first characters. The index keeps
+     * the time for masking a text independent of the number of secrets.
+     */
     private final Map<Long, Set<String>> forms = new ConcurrentHashMap<>();
 
-    /** Spares the look-up at most places of a text. */
+    /** A hash filter over the keys of {@link #forms}, which avoids a map lookup at most positions of a text. */
     private final boolean[] isSlotTaken = new boolean[1 << Character.SIZE];
 
     SecretMask() {}
@@ -68,7 +71,7 @@ public final class SecretMask {
         return replaced(text, findInAnyMix(text));
     }
 
-    /** For a text whose end is missing: also hides the beginning of a secret at its end. */
+    /** Like {@link #hide}, for truncated text: also masks a secret that is cut off at the end. */
     public String hideInCut(String text) {
         BitSet hidden = findInAnyMix(text);
         if (!forms.isEmpty()) {
@@ -84,7 +87,7 @@ public final class SecretMask {
         return replaced(text, hidden);
     }
 
-    /** Returns where the beginning of a secret stands at the end of the text; its length if there is none. */
+    /** Returns the index of a partial secret at the end of the text, or the text's length if there is none. */
     private int beginningAtEnd(String text) {
         int longest = 0;
         String bare = bare(text);
@@ -101,7 +104,10 @@ public final class SecretMask {
         return from;
     }
 
-    /** Decodes the text around its escapes piece by piece, since that takes ten times its memory. */
+    /**
+     * Finds both plain and percent-encoded secrets. Decodes in chunks, because decoding needs ten times the memory of
+     * the text.
+     */
     private BitSet findInAnyMix(String text) {
         BitSet hidden = find(text);
         for (int escape = forms.isEmpty() ? -1 : text.indexOf('%');

@@ -3,8 +3,8 @@ package io.quiesce.core.basics;
 import java.util.Collection;
 
 /**
- * Logins for programs. Nobody knows who holds the token of such a login, so it is neither of the two people that force
- * needs. Otherwise the holder could be the one, and the token the other.
+ * Logins for programs. A service account never counts as one of the two people that a forced change needs. Nobody knows
+ * who holds its token, so one person could otherwise act as both.
  */
 public final class ServiceAccounts {
 

@@ -1,6 +1,9 @@
 package io.quiesce.core.basics;
 
-/** The names that are recorded where no person started a run. No login can have a space. */
+/**
+ * The pseudo-users that are recorded when no person started a run, and the pseudo-groups that Quiesce acts in. Each
+ * name contains a space, so it cannot collide with a real login or group.
+ */
 public final class Starter {
 
     /** A timer start event of a diagram. */
@@ -9,13 +12,13 @@ public final class Starter {
     /** A schedule in the inventory. */
     public static final String SCHEDULE = "the schedule";
 
-    /** Starts the status run that follows a run. */
+    /** Quiesce on its own initiative, such as for the status run that follows each run. */
     public static final String QUIESCE = "Quiesce itself";
 
-    /** The group in which Quiesce acts for a reported power failure. No real group can have a space either. */
+    /** The group in which Quiesce acts for a reported power failure. */
     public static final String POWER_FAILURE = "a power failure";
 
-    /** A further group for that, if two people have approved the shutdown in advance. */
+    /** Accompanies {@link #POWER_FAILURE} if two people have approved the shutdown in advance. */
     public static final String IN_ADVANCE = "an approval in advance";
 
     /** The group in which Quiesce starts a plan-only run for an editor. */

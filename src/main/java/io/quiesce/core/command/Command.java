@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
  * One command line for a node.
  *
  * <p>The line is a script for {@code /bin/sh}. Build it with {@link CommandLine}, which quotes the arguments. It runs
- * without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes to the node's power
- * control instead of a shell.
+ * without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes to the node's BMC
+ * instead of a shell.
  *
  * @param id names the command on its node and in the transcript: letters, digits, {@code .}, {@code _} and {@code -}.
- *     Stays the same when a step is repeated after a crash, so that an act starts once. Differs per round of a loop
- * @param line the script for the shell, or the request to the power control
+ *     Stays the same when a step is repeated after a crash, so that a change starts once. Differs per round of a loop
+ * @param line the script for the shell, or the request to the BMC
  * @param input the text for standard input; empty for none
- * @param deadline how long the command may take after it is sent. A read is then killed with all its processes. An act
- *     keeps running, and the caller collects its result by running the same command again. A power request may still
- *     take effect after the deadline
+ * @param deadline how long the command may take after it is sent. A read-only command is then killed with all its
+ *     processes. A change keeps running, and the caller collects its result by running the same command again. A power
+ *     request may still take effect after the deadline
  * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
  * @param script the script that the first word of the line names; the runner brings it to the node
  * @param byUser whether the line comes from a diagram or the inventory. Only such a line gets the secrets that it names
@@ -35,16 +35,17 @@ public record Command(
         CommandSecrets secrets,
         Purpose purpose) {
 
-    /** Where a node keeps the directory of each act, relative to the home of the login user. */
+    /** Where a node keeps the job directory of each change, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
 
     /**
-     * What an act is for, as the audit log words it.
+     * The purpose of a change, for the audit log.
      *
      * @param text such as "Stop the virtual machine web01"; empty if it is not stated
-     * @param isPoll whether a wait repeats the act to read a state. It writes only Quiesce's own snapshots or files
+     * @param isPoll whether a wait repeats the change to read a state. Such a change writes only Quiesce's own
+     *     snapshots or files
      */
     public record Purpose(String text, boolean isPoll) {
         static final Purpose UNSTATED = new Purpose("", false);
@@ -52,29 +53,32 @@ public record Command(
 
     /** How a command is run on its node. */
     public enum Kind {
-        /** A read: attached to the connection, killed at its deadline, repeated freely. */
+        /** A read-only command: attached to the connection, killed at its deadline, repeated freely. */
         READ,
-        /** An act: detached from the connection and started exactly once per id, even if the connection breaks. */
+        /** A change: runs as a detached job, which starts exactly once per id, even if the connection breaks. */
         ACT,
         /**
-         * An act that takes the node down, such as a shutdown. It starts once like any act, but the call returns within
-         * seconds. {@code Exited(0)} means that the act started; another code means that it failed right away. The act
-         * removes its own files from the node once it has exited with 0.
+         * A change that takes the node down, such as a shutdown. It starts once like any change, but the call returns
+         * within seconds. {@code Exited(0)} means that the job started; another code means that it failed right away.
+         * The job removes its own files from the node once it has exited with 0.
          */
         LAST_ACT,
         /**
-         * An act that may take hours. It starts once like any act, but the call returns at once. {@code Exited(0)}
-         * means that the act is running or has succeeded. If it fails later, the next call returns its exit code.
+         * A change that may take hours. It starts once like any change, but the call returns at once. {@code Exited(0)}
+         * means that the job is running or has succeeded. If it fails later, the next call returns its exit code.
          */
         LONG_ACT,
         /**
-         * A request to the node's power control. The line is one that {@code io.quiesce.remote.power} knows, such as {@code
-         * power on}. Each call sends the request at most once, regardless of its id. Requesting the current state
-         * changes nothing. Nothing is stored on the node.
+         * A request to the node's BMC, or its other means of switching power. The line is one that
+         * {@code io.quiesce.remote.power} knows, such as {@code power on}. Each call sends the request at most once,
+         * regardless of its id. Requesting the current state changes nothing. Nothing is stored on the node.
          */
         POWER;
 
-        /** Whether the command starts once per id, and its node keeps the result until it is forgotten. */
+        /**
+         * Whether the command runs as a detached job. It then starts once per id, and the node keeps its result until
+         * {@link CommandRunner#forget} is called.
+         */
         public boolean isAct() {
             return this == ACT || this == LAST_ACT || this == LONG_ACT;
         }
@@ -149,23 +153,26 @@ public record Command(
         return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets, purpose);
     }
 
-    /** Like {@link #fromUser}, and in the node's own locale: for a line whose output is not parsed. */
+    /** Like {@link #fromUser}, and also runs in the node's own locale. Use it only if the output is not parsed. */
     public Command inHostLocale() {
         return new Command(id, line, input, kind, deadline, true, script, true, secrets, purpose);
     }
 
-    /** The same command, as a line that a user wrote. */
+    /** The same command, marked as written by a user, so that it gets the secrets that it names. */
     public Command fromUser() {
         return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets, purpose);
     }
 
-    /** The same command, with the words by which people know the change. */
+    /** The same command, with a description of the change for the audit log. */
     public Command describedAs(String text) {
         return new Command(
                 id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false));
     }
 
-    /** Like {@link #describedAs}, for an act that is a {@linkplain Purpose#isPoll poll}. The text follows "Began to poll". */
+    /**
+     * Like {@link #describedAs}, for a change that is a {@linkplain Purpose#isPoll poll}. The text follows "Began to
+     * poll".
+     */
     public Command describedAsPoll(String text) {
         return new Command(
                 id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true));
@@ -175,7 +182,7 @@ public record Command(
         return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given, purpose);
     }
 
-    /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */
+    /** A read-only command that exits with 0 if this change's job directory exists on the node, and with 1 if not. */
     public Command arrivalProbe() {
         return read("arrived", CommandLine.of("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
     }

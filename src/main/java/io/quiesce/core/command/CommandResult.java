@@ -36,10 +36,10 @@ public sealed interface CommandResult {
     }
 
     /**
-     * The command was sent and did not finish in time. A read was killed; an act keeps running.
+     * The command was sent and did not finish in time. A read-only command was killed; a change keeps running.
      *
-     * @param left how many of the command's processes survived the kill; -1 if the node could not be asked, and for an
-     *     act, which is not killed
+     * @param left how many of the command's processes survived the kill; -1 if the node could not be asked, and for a
+     *     change, which is not killed
      * @param setting the setting that extends the deadline; empty if there is none
      */
     record TimedOut(Duration after, Output out, Output err, int left, String setting) implements CommandResult {
@@ -92,9 +92,9 @@ public sealed interface CommandResult {
         BROKEN,
         /** A script said that it cannot do its work on this node, and has changed nothing. */
         NOT_HERE,
-        /** The command names a secret that cannot be had. */
+        /** The command names a secret that cannot be fetched. */
         NO_SECRET,
-        /** A patch still runs on the node, and no other change is sent beside it. */
+        /** A patch is still running on the node, and no other change is sent until it ends. */
         BUSY,
         /** The caller was told to stop before the command was sent. */
         CANCELLED;

@@ -16,21 +16,21 @@ import java.util.function.BiFunction;
  *         : "kernel unknown: " + Reading.endingText(result);
  * }</pre>
  *
- * <p>An interrupt of the calling thread ends the wait: a read is killed on its node, and an act keeps running. If the
- * node does not answer promptly, the kill continues in the background. The interrupt flag is restored.
+ * <p>An interrupt of the calling thread ends the wait: a read-only command is killed on its node, and a change keeps
+ * running. If the node does not answer promptly, the kill continues in the background. The interrupt flag is restored.
  */
 public interface CommandRunner {
 
     /**
-     * Runs a command on a node. An act whose id ran before does not start again until {@link #forget} is called. The
-     * call returns or awaits that act's result instead. Nothing is sent to a node that is not in the inventory.
+     * Runs a command on a node. A change whose id ran before does not start again until {@link #forget} is called. The
+     * call returns or awaits the earlier job's result instead. Nothing is sent to a node that is not in the inventory.
      */
     CommandResult run(Target target, Command command);
 
     /**
-     * Allows the removal of an act's files from its node, once the caller has stored the outcome. The call is cheap and
-     * does not contact the node. The files are removed with a later act, by {@link #stop}, or in the background.
-     * Afterwards the same id starts a new act, so this also frees the id of an act that was lost with its node.
+     * Allows the removal of a job's files from its node, once the caller has stored the outcome. The call is cheap and
+     * does not contact the node. The files are removed with a later change, by {@link #stop}, or in the background.
+     * Afterwards the same id starts a new job, so this also frees the id of a job that was lost with its node.
      */
     void forget(Target target, String id);
 

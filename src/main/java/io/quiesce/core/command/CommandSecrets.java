@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param values by name, without {@link #PREFIX}
  * @param tags a tag for each value; hexadecimal digits
  * @param maskable the tags of all values that this engine can mask
- * @param missing why a secret cannot be had. A change is then not started, but one that has started is still followed
+ * @param missing why a secret cannot be fetched. A change is then not started, but one that has started is still
+ *     followed
  */
 public record CommandSecrets(
         Map<String, String> values, Set<String> tags, Set<String> maskable, Optional<String> missing) {
@@ -33,7 +34,7 @@ public record CommandSecrets(
 
     private static final Pattern VARIABLE = Pattern.compile(PREFIX + "([A-Za-z][A-Za-z0-9_]*)");
 
-    // 126 is no answer of the command. The read fails unless the whole line has arrived.
+    // Exit code 126 means that the command did not run. The shell's read fails unless the whole line has arrived.
     private static final String RECEIVE = "quiesce_nl=$(printf '\\nx'); quiesce_nl=${quiesce_nl%x};"
             + " IFS= read -r quiesce_secrets || exit 126; eval \"$quiesce_secrets\"; unset quiesce_secrets quiesce_nl; ";
 

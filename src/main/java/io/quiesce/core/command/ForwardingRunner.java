@@ -2,7 +2,7 @@ package io.quiesce.core.command;
 
 import java.util.function.BiFunction;
 
-/** Runs commands with a function, and leaves their removal to the next runner. */
+/** Runs commands through a function, and delegates {@code forget} and {@code stop} to the next runner. */
 record ForwardingRunner(
         CommandRunner next, BiFunction<Target, Command, CommandResult> send, ProbeTimeouts probeTimeouts)
         implements CommandRunner {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class Launchers {
 
-    /** Takes what a program does with its arguments. */
+    /** Is told what a program does with its arguments. */
     interface Listener {
 
         /** The program starts this command. */
@@ -315,7 +315,7 @@ final class Launchers {
         }
     }
 
-    /** Any program may be a wrapper. A shell or an interpreter with its code option gives it away. */
+    /** Treats an unknown program as a wrapper if its arguments include a shell or interpreter followed by an option. */
     private static void unknownWrapper(List<ShellArgument> command, Listener listener) {
         for (int i = 1; i < command.size() - 1; i++) {
             String program = command.get(i).program();

@@ -4,7 +4,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 
-/** Whether a node is there, as far as a connection can tell. */
+/** Whether a node is up, as far as a connection can tell. */
 public enum NodePresence {
     DOWN,
     UP,
@@ -12,7 +12,7 @@ public enum NodePresence {
 
     /**
      * Derives the node's state from a command result. A closed port or no route counts as down, although a configured
-     * power control can overrule that. A host that accepts a connection never counts as down, even if it stays silent.
+     * BMC can overrule that. A host that accepts a connection never counts as down, even if it stays silent.
      */
     public static NodePresence of(CommandResult probe) {
         if (probe instanceof Exited) {

@@ -4,7 +4,7 @@ package io.quiesce.core.command;
 @FunctionalInterface
 public interface PresenceListener {
 
-    /** Reports the node's state. It is {@link NodePresence#DOWN} only if the power control, if any, agrees. */
+    /** Reports the node's state. It is {@link NodePresence#DOWN} only if the BMC, if any, agrees. */
     void saw(Target target, NodePresence presence);
 
     /** Reports that a node which was just seen down went off because a run shut it down. */

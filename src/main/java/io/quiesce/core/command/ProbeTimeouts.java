@@ -15,7 +15,7 @@ public record ProbeTimeouts(Duration timeout, Duration lsofTimeout) {
     public static final String SETTING = "quiesce.probe.timeout";
     public static final String LSOF_SETTING = "quiesce.probe.lsof-timeout";
 
-    /** Says of a program that it was killed at a scaled limit. */
+    /** The message for a program that was killed at its timeout. */
     public static final String NO_ANSWER = "no answer in time" + hint(SETTING);
 
     private static final Duration MAX = Duration.ofHours(1);

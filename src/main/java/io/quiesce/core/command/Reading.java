@@ -23,7 +23,7 @@ public sealed interface Reading<T> {
      * The node, or the program on it, did not answer.
      *
      * @param why one sentence for an operator
-     * @param result how the command ended; whether an act may be sent again follows from it
+     * @param result how the command ended; this decides whether a change may be sent again
      */
     record NotRead<T>(String why, CommandResult result) implements Reading<T> {
 
@@ -73,7 +73,7 @@ public sealed interface Reading<T> {
         return new NotRead<>(endingText(result), result);
     }
 
-    /** Runs {@code look} and turns {@link Unreadable} into {@link NotRead}. The reason quotes the unknown line. */
+    /** Runs the probe and turns {@link Unreadable} into {@link NotRead}. The reason quotes the unknown line. */
     static <T> Reading<T> readable(Supplier<Reading<T>> look) {
         try {
             return look.get();

@@ -16,7 +16,7 @@ public final class Script {
     private final List<String> interpreter;
     private final Map<String, String> files;
 
-    /** Kept, because the guard compares the digests of all scripts of a runbook before each command. */
+    /** Cached, because the gate compares the digests of all scripts of a runbook before each command. */
     private volatile @Nullable String sha256;
 
     public Script(String name, String sentence, List<String> interpreter, Map<String, String> files) {

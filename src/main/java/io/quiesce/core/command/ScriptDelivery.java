@@ -27,7 +27,7 @@ public final class ScriptDelivery {
     private static final String IN_MEMORY_FOR_ROOT =
             "if [ \"$HOME\" = /root ] && [ -O /run ] && [ -w /run ]; then quiesce_folder=" + IN_MEMORY + "; fi\n";
 
-    // 126 is no answer of the script. The variable is set only if the whole input has arrived.
+    // Exit code 126 means that the script did not run. The variable is set only if the whole input has arrived.
     private static final String RECEIVE = "quiesce_script=; eval \"$(cat)\"; [ -n \"$quiesce_script\" ] || exit 126; ";
 
     // A folder's name ends with the pid of its shell. Nodes may share a home, so it names the node too.
@@ -66,7 +66,7 @@ public final class ScriptDelivery {
                         .formatted(interpreter, path(script.name()), ScriptNames.arguments(written));
     }
 
-    /** One group in braces, so that the shell runs nothing of an input that was cut. */
+    /** Wraps the input in braces, so that the shell runs none of it if it arrives truncated. */
     private static String input(ScriptCall call, Target target, Command command) {
         String ofNode = FOLDER_MARK + Sha256.of(target.toString()).substring(0, 8);
         String name = call.script().name();

@@ -32,7 +32,7 @@ public final class ShellLine {
     /** Stands for all positional parameters, since {@code shift} renumbers them. */
     private static final String PARAMETERS = "@";
 
-    /** A value can reach a variable that the line has read earlier, in a loop or a function. */
+    /** The line is analysed repeatedly, because a loop or function may read a variable that is assigned further on. */
     private static final int PASSES = 3;
 
     /** Following a command takes about as long as parsing this many characters, besides its words. */

@@ -6,8 +6,8 @@
  * <ul>
  *   <li>A non-zero exit code is an answer. If the connection breaks after the command was sent, its effect is
  *       unknown.
- *   <li>A read may run again at any time. An act starts once for its id. To learn how an act ended, the caller runs
- *       the same act again.
+ *   <li>A read-only command may run again at any time. A change starts once for its id. To learn how a change ended,
+ *       the caller runs the same command again.
  *   <li>An answer that is truncated, or that no parser knows, never means "nothing there".
  * </ul>
  */

@@ -1,9 +1,9 @@
 package io.quiesce.core.database;
 
 /**
- * Subqueries over the engine's tables, for joins with our own. Other classes use these and name no such table,
- * so a change of Camunda's schema is met here. The engine's query API cannot join, and hides what the caller may not see.
- * It also builds its SQL anew for each call, which costs more than the lookup of one id.
+ * Subqueries over the engine's tables, for joins with our own. Other classes use these and name no such table, so a
+ * change of Camunda's schema affects only this class. The engine's query API cannot join, and hides what the caller may
+ * not see. It also builds its SQL anew for each call, which costs more than the lookup of one id.
  */
 public final class EngineViews {
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a person must know about a node after a run, before taking the next step.
  *
- * @param node empty if it is not known which node the matter concerns
- * @param topic a stack's word for the matter; a later run clears the caution by cluster, node and topic
+ * @param node empty if it is not known which node is affected
+ * @param topic a key that the stack chooses; a later run clears the caution by cluster, node and topic
  * @param text whole sentences that name the node
  * @param clearedAt when the hosts showed that a warning no longer applies
  */

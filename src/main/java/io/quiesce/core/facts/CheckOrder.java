@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A check as an editor drew it. Stored with its results, so that an old plan can repeat it.
+ * The definition of a check, as the diagram gives it. Stored with its results, so that an old plan can repeat it.
  *
  * @param nodes the node selector
  * @param asksEvery whether each node gives a result of its own; otherwise the first that answers speaks for the cluster
  * @param command the line with its placeholders; empty if there is nothing to repeat, as for a Java step
+ * @param within the timeout of the command
+ * @param unknownWarns whether an unknown result only warns; otherwise it blocks
  * @param worst the most severe effect that a result can have
  */
 public record CheckOrder(

@@ -93,7 +93,7 @@ public record CheckResult(
         return isNoWorse
                 && subject.equals(later.subject)
                 && !later.objectsCut
-                // a problem without objects is not one of those that were named
+                // consent to named objects does not cover a problem that names none
                 && objects.isEmpty() == later.objects.isEmpty()
                 && Set.copyOf(objectNames()).containsAll(later.objectNames());
     }

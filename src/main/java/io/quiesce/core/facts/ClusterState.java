@@ -50,7 +50,7 @@ public record ClusterState(
         firstSeen = Map.copyOf(firstSeen);
     }
 
-    /** A state without a past. */
+    /** A state that carries nothing over from an earlier one. */
     public ClusterState(String cluster, String runId, Instant checkedAt, List<CheckResult> checks) {
         this(
                 cluster,
@@ -71,7 +71,7 @@ public record ClusterState(
         return new ClusterState(cluster, runId, checkedAt, checks, firstSeen, lastAnswerAt, reboots, true);
     }
 
-    /** Returns this state with what the one before it knew: the age of each problem, and the last answer. */
+    /** Returns a copy that carries over when each problem was first seen, and when the state was last known. */
     public ClusterState following(ClusterState previous) {
         Map<String, Instant> before = new HashMap<>();
         previous.problems().forEach(problem -> before.put(key(problem), previous.since(problem)));
@@ -87,14 +87,17 @@ public record ClusterState(
                 shutDown);
     }
 
-    /** Returns the time of the first of the states that have shown this problem without a break. */
+    /** Returns the time since which this problem has been seen without interruption. */
     public Instant since(CheckResult problem) {
-        // states of earlier releases know a problem by the bare names of its nodes
+        // earlier releases left the nodes' details out of the key
         return firstSeen.getOrDefault(
                 key(problem), firstSeen.getOrDefault(key(problem, CheckResult.Item::name), checkedAt));
     }
 
-    /** A problem stays the same while its check, its status and what it says of each node do. Numbers may change. */
+    /**
+     * Identifies a problem across states by its check, subject, status and node details. Ignores numbers in the
+     * details, which may vary.
+     */
     private static String key(CheckResult problem) {
         return key(problem, node -> node.name() + ": " + node.detail().replaceAll("\\d+", ""));
     }

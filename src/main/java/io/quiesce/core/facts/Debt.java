@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Work that a run still owes at its end: an unfulfilled promise of its plan, or a change that it did not undo.
+ * Work that is outstanding when a run ends: planned work that it did not finish, or a change that it did not undo.
  *
  * @param number how many objects are affected
  * @param things the names of some or all of these objects
@@ -22,12 +22,12 @@ public record Debt(DebtKind kind, int number, List<String> things) {
         }
     }
 
-    /** Returns a debt that names all these objects; empty if there are none. */
+    /** Returns an item that names all these objects; empty if there are none. */
     public static Optional<Debt> of(DebtKind kind, Collection<String> things) {
         return things.isEmpty() ? Optional.empty() : Optional.of(new Debt(kind, things.size(), List.copyOf(things)));
     }
 
-    /** Adds a debt of the same kind. */
+    /** Merges this item with another of the same kind. */
     public Debt plus(Debt other) {
         return new Debt(
                 kind,

@@ -1,6 +1,6 @@
 package io.quiesce.core.facts;
 
-/** The type of the objects of a {@link Debt}, and their problem. */
+/** What is outstanding in an {@link Debt}: the type of its objects, and what is wrong with them. */
 public enum DebtKind {
     /** Its objects are clauses that name a loss, such as {@code host db-2 is down}. */
     FINAL_CHECK("problem", "was found by the final check", "were found by the final check"),

@@ -3,7 +3,8 @@ package io.quiesce.core.facts;
 import java.util.List;
 
 /**
- * The answers of a cluster's hosts to the inventory's {@code needed} line. A host without that line is in neither list.
+ * Which hosts need a reboot, according to the inventory's command {@code reboot.needed}. A host without that command is
+ * in neither list.
  *
  * @param unknown the hosts that gave no answer
  */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One result of looking before acting.
+ * Something that the pre-flight checks have found: a blocker, a warning or a note.
  *
  * @param subject the node, vPool or cluster concerned
  * @param text one sentence or two for an operator
@@ -62,7 +62,7 @@ public record Finding(
         return new Finding(severity, subject, text, kind, code, values, true, notChecked);
     }
 
-    /** Whether this is more than a note during a power failure. A block always is. */
+    /** Whether this finding still blocks, or still needs consent, during a power failure. A blocker always does. */
     public boolean countsOnBattery() {
         return severity == FindingSeverity.BLOCKS || (severity == FindingSeverity.NEEDS_CONSENT && !noteOnBattery);
     }
@@ -94,7 +94,7 @@ public record Finding(
         return of(FindingSeverity.INFORMS, subject, code, values);
     }
 
-    /** Joins the first {@code most} findings, each with its subject. */
+    /** Joins the first {@code max} findings, each with its subject. */
     public static String sentences(List<Finding> findings, int most) {
         return findings.stream()
                 .limit(most)
@@ -116,7 +116,7 @@ public record Finding(
                 .formatted(text.substring(0, start), end - start, text.substring(end));
     }
 
-    /** The gravest first, then by subject and text. */
+    /** The most severe first, then by subject and text. */
     @Override
     public int compareTo(Finding other) {
         int order = severity.compareTo(other.severity);

@@ -18,8 +18,9 @@ public interface FindingCode {
     FindingTemplate template();
 
     /**
-     * Whether every approval in advance accepts a warning with this code. Return true for each warning that release
-     * 1.1.0 did not have, unless going on costs more data than the power cut: an upgrade must not disarm an approval.
+     * Whether a warning with this code is only a note during a power failure, so that any shutdown approved in advance
+     * proceeds. Return true for each warning that release 1.1.0 did not have, unless proceeding costs more data than
+     * the power cut. Otherwise an upgrade could add a warning that an existing approval does not cover.
      */
     default boolean isNoteOnBattery() {
         return false;

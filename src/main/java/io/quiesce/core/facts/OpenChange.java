@@ -3,10 +3,11 @@ package io.quiesce.core.facts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that Quiesce has changed on a cluster and not yet put back. Node, kind and name identify it.
+ * An open change: something that Quiesce has changed on a cluster and not yet put back, such as a stopped application.
+ * Users see it as "still in effect". Node, kind and name identify it.
  *
  * @param node empty if the change concerns the whole cluster
- * @param kind a constant of whoever probes it, such as {@code application}
+ * @param kind a constant defined by the code that probes for it, such as {@code application}
  * @param name which thing of that kind
  * @param phrase what is in effect, without the node and without a full stop, such as {@code ledger is stopped}
  * @param detail what the owner of the kind needs to put the change back; never shown
@@ -17,10 +18,10 @@ public record OpenChange(String node, String kind, String name, String phrase, S
     /** An application of the inventory that a run has stopped. */
     public static final String APPLICATION = "application";
 
-    /** What a task of a diagram names in its property {@code leaves}. */
+    /** An effect that a task in a diagram declares with its property {@code leaves}. */
     public static final String DRAWN = "drawn";
 
-    /** A patch command whose end nobody has seen. The name is the full id of the command. */
+    /** A patch command that is not known to have ended. The name is the full id of the command. */
     public static final String PATCH = "patch";
 
     /** A patch that has ended without success. It does not keep its node out of service. */
@@ -29,10 +30,10 @@ public record OpenChange(String node, String kind, String name, String phrase, S
     /** Another command that was still running when its run ended. The name is the full id of the command. */
     public static final String COMMAND = "command";
 
-    /** A shutdown that was sent to a node which nobody has seen off since. */
+    /** A shutdown that was sent, while the node has not yet been seen to be off. */
     public static final String SHUTDOWN = "shutdown";
 
-    /** A reboot that was sent to a node which nobody has seen in a new boot since. */
+    /** A reboot that was sent, while the node has not yet been seen to have booted again. */
     public static final String REBOOT = "reboot";
 
     public static OpenChange of(String node, String kind, String name, String phrase) {

@@ -47,7 +47,10 @@ public record PlannedAct(
         return new PlannedAct(where, what, power, kind, command, step, true);
     }
 
-    /** A name that no command may carry blocks the plan, and its act shows none. */
+    /**
+     * Returns a copy that shows this command. If an invalid name keeps the command from being built, it is omitted:
+     * such a name blocks the plan anyway.
+     */
     public PlannedAct sending(Supplier<String> line) {
         try {
             return new PlannedAct(where, what, power, kind, line.get(), step, irreversible);

@@ -5,10 +5,10 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of the last scheduled plan-only run of a runbook: could it be approved today?
+ * Whether a runbook's plan could be approved today, according to its last scheduled plan-only run.
  *
  * @param node the node that the runbook was asked about; empty for the whole cluster
- * @param reason the gravest finding, or why no plan could be made; empty if the answer is {@code READY}
+ * @param reason the most severe finding, or why no plan could be made; empty if the answer is {@code READY}
  * @param runId empty if the run could not be started
  * @param lastReadyAt null if the runbook has never been ready
  * @param lastRunSeconds how long the last real run that ended well took, from its approval on; null if there is none

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /**
  * The latest results of one check of a run.
  *
- * @param id tells the check from the others of its run
- * @param line the command with its values filled in; empty if the order has none
+ * @param id unique among the checks of the run
+ * @param line the command with its values filled in; empty if the check has none
  * @param results one for each subject
  */
 public record RecordedCheck(
@@ -19,7 +19,7 @@ public record RecordedCheck(
         results = List.copyOf(results);
     }
 
-    /** Returns a copy for the state of a cluster, in which a result that would not block a plan is a warning. */
+    /** Returns a copy for the cluster's state. Each problem that would not block a plan gets the status WARNING. */
     public RecordedCheck asState() {
         List<CheckResult> capped = results.stream()
                 .map(result -> result.status() == CheckStatus.OK || has(result, FindingSeverity.BLOCKS)
@@ -45,7 +45,7 @@ public record RecordedCheck(
 
     /**
      * Returns the results that a run must not pass without a person: those that block, and the warnings that nobody has
-     * accepted. A note was never accepted, so it excuses nothing.
+     * accepted. A result that the plan showed only as a note does not count as accepted.
      *
      * @param approved the checks of the approved plan
      */
@@ -53,7 +53,7 @@ public record RecordedCheck(
         return obstaclesDespite(approved.stream().filter(this::isSameCheck).toList());
     }
 
-    /** Like {@link #obstacles}, where the caller knows which approved checks ask the same as this one. */
+    /** Like {@link #obstacles}, where the caller knows which approved checks are equivalent to this one. */
     public List<CheckResult> obstaclesDespite(List<RecordedCheck> same) {
         List<CheckResult> accepted = same.stream()
                 .flatMap(check -> check.with(FindingSeverity.NEEDS_CONSENT).stream())

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The progress of a drain: how many items are left, which ones, and when the last one finished. Pure.
+ * The progress of a drain, which is a wait for remaining work to reach zero: how many items are left, which ones, and
+ * when the last one finished. Pure.
  *
  * @param unit the name of the items, in the plural
  * @param total how many items there were in all
@@ -82,7 +83,7 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
         return sizes.size() == numberLeft() ? size : size + " in " + sizes.size() + " of them";
     }
 
-    /** Returns a text like {@code 1 program still uses oradg/oravol}. A user of two disks counts once. */
+    /** Returns a text like {@code 1 program still uses oradg/oravol}. A program that uses two disks counts once. */
     private String users() {
         Map<String, Set<String>> usersByType = new TreeMap<>();
         for (RemainingItem thing : things) {

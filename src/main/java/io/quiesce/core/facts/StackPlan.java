@@ -2,14 +2,14 @@ package io.quiesce.core.facts;
 
 import java.util.List;
 
-/** The acts that the steps of a stack are going to do on one cluster. */
+/** The actions that the steps of a stack are going to take on one cluster. */
 public interface StackPlan {
 
     String cluster();
 
-    /** The fingerprint of the acts. */
+    /** The fingerprint of the actions. */
     String hash();
 
-    /** Returns one row for each act, for comparing two plans. */
+    /** Returns one row for each action, for comparing two plans. */
     List<PlannedAct> acts();
 }

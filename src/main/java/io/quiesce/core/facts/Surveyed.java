@@ -2,7 +2,7 @@ package io.quiesce.core.facts;
 
 import java.util.List;
 
-/** The result of a survey, stored as the plan of a run. Each implementing record is a stored format. */
+/** The result of the pre-flight checks, stored as the plan of a run. Each implementing record is a stored format. */
 public interface Surveyed extends StackPlan {
 
     /** Returns the findings that a person should read before approving. */
@@ -18,7 +18,7 @@ public interface Surveyed extends StackPlan {
         return false;
     }
 
-    /** A survey that wraps the plan of its stack. */
+    /** A result that delegates to the plan of its stack. */
     interface WithPlan extends Surveyed {
 
         StackPlan plan();

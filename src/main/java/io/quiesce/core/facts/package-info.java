@@ -1,5 +1,5 @@
 /**
- * The types that describe a run's plan: its acts, findings, debts and fingerprint.
+ * The types that describe a run's plan: its actions, findings, outstanding items and fingerprint.
  *
  * <p>Every stack uses these types, so this package may depend only on the JDK and {@code basics}.
  */

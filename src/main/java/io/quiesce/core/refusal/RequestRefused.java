@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses a request and leaves everything unchanged. The message is a sentence for whoever asked.
  *
  * <p>It extends {@link RestException}, because the engine's own routes answer any other exception with status 500.
+ * Those routes send the simple name of this class to clients as {@code type}, so the name must not change.
  */
 public final class RequestRefused extends RestException {
 
@@ -19,7 +20,7 @@ public final class RequestRefused extends RestException {
     /** Why a request is refused, which decides the HTTP status. */
     public enum Kind {
         WRONG(Status.BAD_REQUEST),
-        /** The request is right, but a cluster lock or a hold is in its way. Our own routes answer 409. */
+        /** The request is valid, but a cluster lock or a hold is in its way. Our own routes answer 409. */
         LOCKED(Status.BAD_REQUEST),
         NOT_ALLOWED(Status.FORBIDDEN),
         UNKNOWN(Status.NOT_FOUND),

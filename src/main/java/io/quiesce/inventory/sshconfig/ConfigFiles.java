@@ -83,7 +83,7 @@ final class ConfigFiles {
                 if (bytesLeft < 0) {
                     return;
                 }
-                // one loop ends all further includes, or it would branch at every level
+                // an Include loop stops all further includes; otherwise it would branch at every level
                 files = depth > MAX_DEPTH ? MAX_FILES + 1 : files + 1;
                 if (files > MAX_FILES) {
                     faults.value(line, "at most %d levels of Include and %d files".formatted(MAX_DEPTH, MAX_FILES));
@@ -102,7 +102,7 @@ final class ConfigFiles {
                     .flatMap(folder -> children(folder, part.toString(), line).stream())
                     .toList();
         }
-        // a file that cannot be looked at may exist, and must be reported
+        // a file that cannot be accessed may exist, and must be reported
         return found.stream()
                 .filter(file -> !Files.notExists(file) && !Files.isDirectory(file))
                 .sorted()

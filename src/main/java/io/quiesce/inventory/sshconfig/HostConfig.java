@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** What a configuration says about one host. Asking for a setting reports its faults. Empty means not set. */
 public final class HostConfig {
 
-    /** The file that OpenSSH reads in place of none. */
+    /** An empty file, which stands for the value {@code none}. */
     private static final Path NO_FILE = Path.of("/dev/null");
 
     private static final Pattern TOKEN = Pattern.compile("%(.?)|\\$\\{([^}]*)}");

@@ -32,7 +32,10 @@ public final class SshConfig {
         refuseMatchFinal();
     }
 
-    /** Wherever it stands, it makes ssh read the file a second time for every host, under its HostName. */
+    /**
+     * Refuses {@code Match final} anywhere in the file. It makes ssh read the file a second time for every host, under
+     * its HostName.
+     */
     private void refuseMatchFinal() {
         sections.stream()
                 .flatMap(section -> section.conditions().stream())
@@ -53,7 +56,7 @@ public final class SshConfig {
      */
     public HostConfig host(String alias, Optional<String> user, Optional<Integer> port, boolean isRouteGiven) {
         HostConfig host = new HostConfig(alias, user, port, folder, local, faults);
-        // a Match is decided once, by what is known where it stands
+        // a Match line is evaluated once, against the settings that precede it
         Map<ConfigLine, Boolean> met = new IdentityHashMap<>();
         for (ConfigSection section : sections) {
             if (applies(section, alias, host, met)) {

@@ -35,7 +35,7 @@ record Grammar(Path folder, Path home) {
     private static final Pattern JUMP_HOST =
             Pattern.compile("(?:(?<user>\\S+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
 
-    /** A machine's address; the port is empty if the inventory gives none. */
+    /** A host's address; the port is empty if the inventory gives none. */
     record HostAndPort(String host, Optional<Integer> port) {}
 
     /** A login as ssh takes it: {@code [user@]host[:port]}. */

@@ -94,7 +94,7 @@ public final class InventoryFile {
         return new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected);
     }
 
-    /** The parser's own words for a tab depend on where it stands, and do not always name it. */
+    /** Reports a tab explicitly. The parser's message depends on the tab's position, and does not always mention it. */
     private static Optional<FaultInInventory> tab(String text, MarkedYAMLException broken) {
         return Optional.ofNullable(broken.getProblemMark()).flatMap(mark -> {
             int column =

@@ -285,7 +285,7 @@ final class InventoryReader {
         return SshLevel.read(fields.under("ssh", SshLevel.KEYS), grammar);
     }
 
-    /** Two networks may use the same address. A jump host and a HostKeyAlias then tell the machines apart. */
+    /** Two networks may use the same address. A jump host and a HostKeyAlias then tell the hosts apart. */
     private void requireOwnAddress(Fields fields, NodeRoute route) {
         String place = fields.owner().path();
         String behind = route.access()
@@ -300,7 +300,7 @@ final class InventoryReader {
         }
     }
 
-    /** Two nodes must not share a controller, because its power state and its commands apply to one machine. */
+    /** Two nodes must not share a BMC, because its power state and its commands apply to one host. */
     private void requireOwnController(Fields fields, String controller) {
         String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
         String other = pathsByController.putIfAbsent(key, fields.owner().path());

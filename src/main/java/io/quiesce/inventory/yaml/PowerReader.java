@@ -27,7 +27,7 @@ final class PowerReader {
     private static final String URL =
             "https://host or https://host:port without user and password (http only for localhost)";
 
-    /** Every current controller offers cipher suite 17; old ones use 3. */
+    /** Every current BMC offers cipher suite 17; old ones use 3. */
     private static final int DEFAULT_CIPHER_SUITE = 17;
 
     private final Grammar grammar;

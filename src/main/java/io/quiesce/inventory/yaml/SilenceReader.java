@@ -84,7 +84,10 @@ final class SilenceReader {
         });
     }
 
-    /** Alertmanager takes a missing label for an empty one, so such a matcher would cover the alerts of other hosts. */
+    /**
+     * Whether the expression is valid and does not match an empty label. Alertmanager treats a missing label as empty,
+     * so a matcher that accepts it would silence the alerts of other hosts.
+     */
     private static boolean isSelective(String regex) {
         try {
             return !Pattern.compile(regex).matcher("").matches();

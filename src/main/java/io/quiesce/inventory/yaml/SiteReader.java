@@ -61,7 +61,7 @@ final class SiteReader {
         return new Site(name, tiers, schedule, battery(fields));
     }
 
-    /** A bare name is no tier: {@code tiers: [a, b]} could mean one tier or two. */
+    /** Each tier must be a list, because {@code tiers: [a, b]} could mean one tier or two. */
     private List<String> tier(Branch at, Set<String> listed) {
         List<String> known = clusters.stream().map(Cluster::name).toList();
         List<String> tier = new ArrayList<>();

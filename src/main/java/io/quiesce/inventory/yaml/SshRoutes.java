@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * Combines the SSH settings of the inventory with those of its ssh_config.
  *
- * <p>Each setting of a host comes from its own entry, else from the ssh_config, else from the node behind it, else from
- * the default. With an ssh_config the defaults are those of ssh.
+ * <p>Each setting of a host comes from its own entry, else from the ssh_config, else (for a jump host) from the node
+ * that it leads to, else from the default. With an ssh_config the defaults are those of ssh.
  */
 final class SshRoutes {
 

@@ -30,7 +30,8 @@ public record StackFile(
 
     /**
      * @param script a file name in the stack's folder
-     * @param asksEvery whether each host that goes gives a result; otherwise one node speaks for the cluster
+     * @param asksEvery whether each host that is taken out of service gives a result; otherwise one node speaks for the
+     *     cluster
      */
     public record Preflight(String name, String script, boolean asksEvery) {}
 

@@ -24,7 +24,7 @@ public final class WatchedInventory {
     private final Path file;
     private final List<Stack> builtInStacks;
 
-    /** A pipe can be read only once. */
+    /** False unless the inventory is a regular file: a pipe can be read only once. */
     private final boolean isWatched;
 
     private volatile InventoryVersion lastGood;
@@ -107,7 +107,10 @@ public final class WatchedInventory {
         }
     }
 
-    /** A full disk can leave {@code 10.0.0.1} of {@code 10.0.0.12}, which is valid and another machine. */
+    /**
+     * Refuses a file that looks truncated. A full disk can cut {@code 10.0.0.12} to {@code 10.0.0.1}, which is the
+     * valid address of another host.
+     */
     private void refuseIfCutOff(String text) {
         String whole = lastGood.text();
         if (!text.isEmpty()

@@ -14,7 +14,7 @@ public record DeployedFile(RunbookFile file, Status status) {
         ADDED
     }
 
-    /** Whether it is the site's work, which only an editor may replace. */
+    /** Whether a user has edited or added the file. Only an editor may replace such a file. */
     public boolean isOwn() {
         return status == Status.EDITED || status == Status.ADDED;
     }

@@ -18,7 +18,7 @@ public record DeployedVersion(
         String source,
         String person) {
 
-    /** A client can name any source, so that alone proves nothing. */
+    /** Also requires that no person deployed it, because a client can claim any source. */
     boolean cameThrough(Door door) {
         return person.isEmpty() && source.equals(door.source());
     }

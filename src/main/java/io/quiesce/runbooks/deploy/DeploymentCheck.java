@@ -45,7 +45,7 @@ import org.springframework.util.function.SingletonSupplier;
 @Component
 public final class DeploymentCheck implements Deployer {
 
-    /** After these breaches nothing reads the files again, so that the refusal comes quickly. */
+    /** After these violations nothing reads the files again, so that the refusal comes quickly. */
     private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
 
     private static final SingletonSupplier<Set<String>> DIAGRAMS_IN_JAR = SingletonSupplier.of(
@@ -73,8 +73,9 @@ public final class DeploymentCheck implements Deployer {
     }
 
     /**
-     * Like {@link #deploy}, for a new deployment that a person has sent. It also gets the shipped phases and forms that it
-     * lacks. One from a folder must not: there, a file is missing because the site's version of it is unusable.
+     * Like {@link #deploy}, for a new deployment that a person has sent. It also gets the shipped phases and forms that
+     * it lacks. A deployment from a folder is not completed: there, a file is missing because the user's version of it
+     * is unusable.
      *
      * @param ownFiles finds the edited and added files in the current version of a runbook
      */
@@ -102,7 +103,7 @@ public final class DeploymentCheck implements Deployer {
         }
     }
 
-    /** Returns the breaches for which the deployment of a runbook from a folder would be refused. Deploys nothing. */
+    /** Returns the violations for which the deployment of a runbook from a folder would be refused. Deploys nothing. */
     public List<Violation> violations(Runbook runbook) {
         DeploymentEntity deployment = new DeploymentEntity();
         deployment.setNew(true);

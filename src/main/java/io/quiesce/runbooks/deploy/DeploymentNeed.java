@@ -6,7 +6,7 @@ import java.util.Optional;
 enum DeploymentNeed {
     DEPLOY,
 
-    /** Deploy unless this door's last deployment has the same files. Earlier releases stored no digests. */
+    /** Deploy unless the last deployment from this source has the same files. Earlier releases stored no digests. */
     DEPLOY_UNLESS_SAME,
 
     LEAVE;
@@ -18,7 +18,7 @@ enum DeploymentNeed {
         ANOTHER
     }
 
-    /** @param before the digests of the last deployment through this door; empty if none are stored */
+    /** @param before the digests of the last deployment from this source; empty if none are stored */
     static DeploymentNeed of(Door door, Digests now, Optional<Digests> before, Active active) {
         if (before.isEmpty()) {
             return door == Door.SHIPPED ? DEPLOY_UNLESS_SAME : DEPLOY;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-/** A route by which Quiesce deploys runbooks from a folder automatically. */
+/** A source from which Quiesce deploys runbooks automatically. */
 enum Door {
     /** At the start, from the folders beside the application, or from the jar. */
     SHIPPED("quiesce"),
@@ -14,7 +14,7 @@ enum Door {
         this.source = source;
     }
 
-    /** Returns the source that the engine records for deployments through this door. */
+    /** Returns the name that the engine records as the source of these deployments. */
     String source() {
         return source;
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Finds the site's own files that an upload would drop. A called runbook gets a new version too, so its files count as
- * well. Pure.
+ * Finds the user's edited or added files that an upload would drop. A called runbook gets a new version too, so its
+ * files count as well. Pure.
  *
  * @param completed the files that were sent, with those that Quiesce supplies
  * @param isWhole whether the upload had all its phases and forms. Only such an upload can retire a file; a single

@@ -60,7 +60,7 @@ public final class EngineFaults {
         }
     }
 
-    /** Returns the parser's errors, except at places where a rule has already found a breach. */
+    /** Returns the parser's errors, except at places where a rule has already found a violation. */
     static List<Violation> in(DeploymentEntity deployment, Map<String, FileText> files, List<Violation> found) {
         @Nullable ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
         if (engine == null) {
@@ -84,7 +84,7 @@ public final class EngineFaults {
         return violation.rule() == Rule.UNREADABLE_FILE && violation.file().equals(file);
     }
 
-    /** A fault that names no element counts as covered by any breach in its file. */
+    /** A fault that names no element counts as covered by any violation in its file. */
     private static boolean covers(Violation violation, Violation fault) {
         return violation.file().equals(fault.file())
                 && (fault.element().isEmpty() || violation.element().equals(fault.element()));

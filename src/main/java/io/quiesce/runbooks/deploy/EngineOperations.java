@@ -15,7 +15,7 @@ import org.camunda.bpm.engine.repository.DeploymentWithDefinitions;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 
-/** Words deployments, and what people do to the engine in Cockpit, Tasklist, Admin or by REST, as audit events. */
+/** Builds the audit events for deployments, and for what people do in Cockpit, Tasklist, Admin or the REST API. */
 final class EngineOperations {
 
     /** Other sources record these, or they concern only a person's own view. */
@@ -96,7 +96,7 @@ final class EngineOperations {
         return Optional.of(event);
     }
 
-    /** Each answer does this first. */
+    /** Whether a person assigns an unassigned task to themselves. Answering does that, so it gets no audit event. */
     private static boolean takesFreeTask(UserOperationLogEntry entry) {
         return what(entry).equals("Task Assign")
                 && entry.getOrgValue() == null

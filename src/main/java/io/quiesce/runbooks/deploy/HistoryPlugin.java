@@ -90,7 +90,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         return all;
     }
 
-    /** Quiesce's own retention runs without a login, and so passes. */
+    /** Refuses to delete history for a logged-in user. Quiesce's own retention runs without a login, and so passes. */
     private static final class RefuseDeletion extends CommandInterceptor {
         @Override
         public <T> T execute(Command<T> command) {

@@ -17,12 +17,12 @@ public final class NotDeployed {
 
     private final Map<Door, List<FolderRefusal>> refusals = new EnumMap<>(Door.class);
 
-    /** Returns the current refusals of all doors. */
+    /** Returns the current refusals of all sources. */
     public synchronized List<FolderRefusal> now() {
         return refusals.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Replaces the refusals of one door, and logs the new ones. */
+    /** Replaces the refusals of one source, and logs the new ones. */
     synchronized void replace(Door door, List<FolderRefusal> now) {
         List<FolderRefusal> told = refusals.getOrDefault(door, List.of());
         refusals.put(door, new ArrayList<>(now));

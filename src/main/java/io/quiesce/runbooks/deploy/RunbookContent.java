@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a deployment, whichever way they came. The inventory's lists in forms do not count. Neither do the names
- * of diagrams and forms, which are found by their ids.
+ * The files of a deployment, for comparing versions by content. The comparison ignores the lists of clusters and nodes
+ * that are filled into forms. It also ignores the file names of diagrams and forms, which are found by their ids.
  */
 public record RunbookContent(Map<String, FileText> files) {
 
@@ -28,7 +28,7 @@ public record RunbookContent(Map<String, FileText> files) {
         files = Map.copyOf(files);
     }
 
-    /** Read at the first use. A folder that overrides the jar is an editor's work. */
+    /** The shipped files, loaded lazily. Only the jar counts: a folder that overrides it holds an editor's changes. */
     private static final class InJar {
 
         static final Map<String, String> SCRIPTS =
@@ -87,7 +87,7 @@ public record RunbookContent(Map<String, FileText> files) {
         return content.sha256();
     }
 
-    /** Filling in lists formats a form anew, so every form is. */
+    /** Normalizes the JSON of every form, because filling in lists changes its formatting. */
     private static String withoutLists(String form) {
         return Json.parse(FormLists.with(form, List.of())).map(Json::write).orElse(form);
     }

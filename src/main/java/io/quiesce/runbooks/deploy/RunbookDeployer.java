@@ -36,7 +36,7 @@ public final class RunbookDeployer implements SmartLifecycle {
     private final ShippedStacks stacks;
     private volatile boolean started;
 
-    /** The shipped files count as they were at the start. */
+    /** Read once at startup; later changes to the shipped files are ignored. */
     private volatile List<Runbook> shippedRunbooks = List.of();
 
     private volatile List<FolderRefusal> shippedFaults = List.of();

@@ -63,7 +63,7 @@ final class RunbookDeployments {
     /**
      * Deploys a runbook if {@link DeploymentNeed} says that a deployment is due.
      *
-     * @param files those of the runbook's files that are in this door's folder
+     * @param files those of the runbook's files that are in this source's folder
      */
     DeploymentOutcome deploy(Door door, Runbook runbook, Map<String, String> files) {
         return attempt(() -> deployIfDue(door, runbook, files));

@@ -82,7 +82,10 @@ final class ShippedStacks {
                 .toList();
     }
 
-    /** Whether the user has a stack of this name. A power failure must not start a shutdown that they have never seen. */
+    /**
+     * Whether the user has their own stack of this name. The shipped one is then not deployed, so that a power failure
+     * cannot start a shutdown runbook that the user has never seen.
+     */
     private boolean isReplaced(ScriptStack stack) {
         Map<String, String> folder = watched.texts();
         if (folder.keySet().stream().anyMatch(path -> path.endsWith(stack.folder() + ScriptStack.DESCRIPTION))) {

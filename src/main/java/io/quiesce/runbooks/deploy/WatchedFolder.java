@@ -129,7 +129,7 @@ final class WatchedFolder {
         }
     }
 
-    /** People copy all shipped scripts, so a stack that no cluster has is no fault. */
+    /** Silently skips script stacks that no cluster uses, because people often copy all shipped scripts. */
     private FolderRunbooks runbooksIn(FolderFiles files) {
         FolderRunbooks found = shipped.completing(files);
         return new FolderRunbooks(

@@ -9,7 +9,7 @@ public enum FileKind {
     DIAGRAM,
     FORM,
 
-    /** A file that Quiesce ignores. */
+    /** Any other file, such as a script. */
     OTHER;
 
     private static final Pattern DIAGRAM_ENDING = Pattern.compile("(?i)\\.(bpmn|bpmn20\\.xml|xml)$");

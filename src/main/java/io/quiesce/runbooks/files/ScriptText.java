@@ -18,7 +18,7 @@ public record ScriptText(String text) {
     private static final Pattern NO_SENTENCE = Pattern.compile(
             "(?i)(uses:|shellcheck |flake8:|mypy:|pylint:|vim?:|spdx-|copyright |-\\*-|(en)?coding[:=]).*|\\P{L}*");
 
-    /** A program there is called by its name, since distributions disagree on which of the two holds it. */
+    /** Stripped from the interpreter's path, because distributions differ on what is in /bin and what in /usr/bin. */
     private static final Pattern SYSTEM_FOLDER = Pattern.compile("^(/usr)?/bin/(?=[^/]+$)");
 
     public ScriptText {

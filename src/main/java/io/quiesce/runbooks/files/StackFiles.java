@@ -16,7 +16,7 @@ import org.springframework.util.ConcurrentLruCache;
  * {@code stack.yml}, and the pre-flight checks that it lists. They lie in {@code scripts/<stack>/}, and are deployed
  * with each runbook of that stack.
  *
- * @param shipped for a deployment that is older than these files
+ * @param shipped the fallback for a deployment that predates these files
  */
 public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
 
@@ -25,7 +25,9 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     private static final Pattern PROCESS_ID =
             Pattern.compile("process\\b[^<>]{0,1000}?\\sid=[\"']([a-z][a-z0-9-]{0,254})");
 
-    /** Each diagram of a deployment asks, for each stack that its id could mean. */
+    /**
+     * Cached, because it is read for each diagram of a deployment, and each stack that the diagram's id could match.
+     */
     private static final ConcurrentLruCache<String, List<Preflight>> PREFLIGHT =
             new ConcurrentLruCache<>(8, StackFiles::listedIn);
 
@@ -78,7 +80,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
         return names.stream().findFirst().map(files::require);
     }
 
-    /** Returns those of the files that belong to the stacks whose names begin the ids of the diagram's processes. */
+    /** Returns the available stack files of each stack whose name is a prefix of a process id in the diagram. */
     static Stream<String> neededBy(String diagram, ScriptFiles files) {
         return stacksOf(diagram)
                 .flatMap(stack -> Stream.concat(
@@ -95,7 +97,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
         return PROCESS_ID.matcher(diagram).results().flatMap(id -> possibleStacks(id.group(1)));
     }
 
-    /** The name of a stack may have hyphens itself. */
+    /** Returns each prefix that ends before a hyphen, because the name of a stack may contain hyphens itself. */
     private static Stream<String> possibleStacks(String process) {
         return IntStream.range(1, process.length())
                 .filter(end -> process.charAt(end) == '-')

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The scripts of the watched folder, over the shipped ones. Pure. */
+/** The scripts of the watched folder, which override the shipped ones. Pure. */
 final class FolderScripts {
 
     private final Path folder;
@@ -38,7 +38,7 @@ final class FolderScripts {
                 present,
                 Stream.concat(diagrams.stream(), shippedDiagrams.stream()).toList());
         this.shipped = ScriptStack.scriptsFor(diagrams, shipped);
-        // a stack in the folder is whole, and gets nothing from a shipped one of its name
+        // a stack in the folder fully replaces a shipped stack of the same name
         ownStacks.forEach(stack -> this.shipped.keySet().removeIf(name -> name.startsWith(stack.folder())));
         shipped.forEach((name, text) -> {
             if (own.containsKey(name)) {
@@ -52,7 +52,7 @@ final class FolderScripts {
         return ownStacks;
     }
 
-    /** Also has the shipped stacks from which a diagram of the folder was made. */
+    /** Returns the folder's own stacks, and the shipped stacks from which one of its diagrams was generated. */
     List<ScriptStack> stacks() {
         return Stream.concat(
                         ScriptStack.among(shipped, List.of()).stream().filter(stack -> ownStacks.stream()
@@ -83,7 +83,10 @@ final class FolderScripts {
         return FolderFiles.scriptName(resource).filter(own::containsKey).isPresent();
     }
 
-    /** Says why a runbook must not be deployed. It would get the shipped script in place of the unusable one. */
+    /**
+     * Lists the unusable scripts that a runbook needs. It must not be deployed then, because it would get the shipped
+     * scripts in their place.
+     */
     List<String> faultsOf(Runbook runbook) {
         Map<String, String> known = all();
         faults.keySet().forEach(name -> known.put(name, ""));
@@ -100,7 +103,10 @@ final class FolderScripts {
         return diagrams.values();
     }
 
-    /** Reports each edited copy of a shipped script, and each file of a stack, that takes no effect. Other unused files are nobody's loss. */
+    /**
+     * Reports edited copies of shipped scripts, and {@link StackFiles}, that no runbook uses. Other unused files are
+     * harmless.
+     */
     List<FolderRefusal> unused(List<FolderRunbook> runbooks, String why) {
         return own.keySet().stream()
                 .filter(name -> ownStacks.stream().noneMatch(stack -> name.startsWith(stack.folder())))

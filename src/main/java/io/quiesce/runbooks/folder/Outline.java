@@ -16,12 +16,12 @@ import org.camunda.bpm.model.xml.ModelInstance;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
- * What a diagram says about the runbooks that it belongs to, and about the other files that they need.
+ * A summary of one process: what is needed to group diagrams and forms into runbooks.
  *
  * @param id the process id
  * @param calls the ids of the processes that it calls
  * @param forms the ids of its forms
- * @param shownPhases the phases whose calls it shows itself, see {@link OwnPhases}
+ * @param shownPhases the phases that it inlines, see {@link OwnPhases}
  */
 record Outline(
         String id,
@@ -33,7 +33,10 @@ record Outline(
         Optional<String> stack,
         boolean needsSite) {
 
-    /** By the digest of the text, while memory allows. Otherwise one changed file would have all diagrams parsed again. */
+    /**
+     * Cached by the digest of the text, while memory allows. Otherwise one changed file would have all diagrams parsed
+     * again.
+     */
     private static final Map<String, List<Outline>> KNOWN = new ConcurrentReferenceHashMap<>();
 
     /** Returns empty if the diagram cannot be read or its process has no id. The deployment check names such a fault. */

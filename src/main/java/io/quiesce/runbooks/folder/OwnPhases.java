@@ -24,8 +24,9 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A diagram may show the calls of a phase itself, each with the property {@code partOf}. If a user has changed what
- * that phase does, the diagram calls it in their place. Pure.
+ * Makes a user's edit of a phase take effect in the diagrams that inline that phase. Such a diagram contains the
+ * phase's calls directly, each marked with the property {@code partOf}. If the user has changed what the phase does,
+ * these calls are replaced by one call of the phase. Pure.
  */
 final class OwnPhases {
 
@@ -44,7 +45,10 @@ final class OwnPhases {
         return edited;
     }
 
-    /** An unreadable phase counts too, so that its callers are refused instead of running without the user's steps. */
+    /**
+     * Whether the user has changed what the phase does. An unreadable phase counts too, so that its callers are refused
+     * instead of running without the user's steps.
+     */
     private static boolean isOwn(String phase, Map<String, String> diagrams) {
         String shippedFile = phase + ".bpmn";
         String shipped = RunbookFiles.diagramsInJar().texts().getOrDefault(shippedFile, "");
@@ -57,7 +61,10 @@ final class OwnPhases {
                         .orElse(file.getKey().equals(shippedFile)));
     }
 
-    /** The call with the most mappings stays. If an editor has branched off at another part, all run as drawn. */
+    /**
+     * Redirects the inlined call with the most input mappings to the phase, and removes the others. Leaves the diagram
+     * unchanged if an editor has added a branch or a boundary event to one of those others.
+     */
     private static String calling(String xml, String phase) {
         ModelInstance model = DiagramText.read(xml).clone();
         List<CallActivity> parts = all(model, CallActivity.class)

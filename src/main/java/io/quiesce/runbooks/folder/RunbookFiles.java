@@ -28,7 +28,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
 
-    /** Each deployment asks for them, and a search of the class path is slow. */
+    /** Cached, because each deployment needs them, and a search of the class path is slow. */
     private static final SingletonSupplier<Map<String, String>> SCRIPTS_IN_JAR =
             SingletonSupplier.of(RunbookFiles::readScriptsInJar);
 
@@ -49,14 +49,14 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         }
     }
 
-    /** Reads the forms in the jar, with those of its stacks from scripts. */
+    /** Reads the forms in the jar, and adds those generated for its {@link ScriptStack}s. */
     public static RunbookFiles formsInJar() {
         Map<String, String> texts = new TreeMap<>(inJar("forms", FileKind.FORM).texts());
         ScriptStack.among(scriptsInJar(), List.of()).forEach(stack -> texts.putAll(stack.forms()));
         return new RunbookFiles(texts, List.of());
     }
 
-    /** Reads the diagrams in the jar, with those of its stacks from scripts, whatever folder overrides them. */
+    /** Reads the diagrams in the jar, and adds those generated for its {@link ScriptStack}s. Ignores any folder. */
     public static RunbookFiles diagramsInJar() {
         return DIAGRAMS_IN_JAR.obtain();
     }
@@ -92,7 +92,7 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         return texts;
     }
 
-    /** Reads the scripts in the jar, and over them those beside the diagrams in a folder. */
+    /** Reads the scripts in the jar, overridden by those beside the diagrams in a folder. */
     static RunbookFiles scriptsIn(Path folder) {
         Map<String, String> texts = scriptsInJar();
         List<FolderRefusal> faults = new ArrayList<>();

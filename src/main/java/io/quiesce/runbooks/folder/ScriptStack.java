@@ -47,8 +47,8 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
     }
 
     /**
-     * Finds the folders with a {@code stack.yml}. One without a script {@code drain} only describes a stack, if that
-     * stack has diagrams of its own.
+     * Finds the folders with a {@code stack.yml}. Skips a folder that has no {@code drain} script if its stack has
+     * diagrams of its own: there, the file is only a description.
      *
      * @param files the text of each script, by the name that commands use
      */
@@ -63,7 +63,10 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
                 .toList();
     }
 
-    /** Leaves out the scripts of each stack from which none of the diagrams was made. A user's stack may have the same name. */
+    /**
+     * Returns the shipped scripts that these diagrams may use. A script stack is included only if one of the diagrams
+     * was generated from it, because a user's unrelated stack may have the same name.
+     */
     public static Map<String, String> scriptsFor(Collection<String> diagrams, Map<String, String> shipped) {
         Map<String, String> scripts = new TreeMap<>(shipped);
         SHIPPED.computeIfAbsent(new TreeMap<>(shipped), files -> among(files, List.of())).stream()

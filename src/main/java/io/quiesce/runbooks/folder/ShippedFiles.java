@@ -33,7 +33,7 @@ public final class ShippedFiles {
 
     /** Reads only the jar, whatever lies in the working directory. */
     public static ShippedFiles inJar() {
-        // nothing can lie below a device
+        // a path that is never a directory
         Path none = Path.of("/dev/null");
         return new ShippedFiles(none, none);
     }

@@ -56,7 +56,7 @@ final class StackTemplates {
                         switch (found.group()) {
                             case "STACK" -> stack.name();
                             case "TITLE" -> stack.title();
-                            // without a script that undoes stop, only a good status can show that the boot has
+                            // without a start script, only a good status shows that the boot has restarted the services
                             case "UNDONE_BY_BOOT" ->
                                 stack.scripts().containsKey("start") ? "" : "its services are stopped";
                             default -> stack.scripts().getOrDefault(found.group(1), "");

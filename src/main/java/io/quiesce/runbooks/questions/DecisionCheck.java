@@ -226,7 +226,10 @@ public final class DecisionCheck {
         }
     }
 
-    /** Returns the task's question. An approval counts as an editor's own question if no survey has made a plan. */
+    /**
+     * Returns the task's question. An approval counts as an editor's own question if no pre-flight checks have made a
+     * plan.
+     */
     static Question question(TaskEntity task) {
         Question question = AskedQuestion.of(task);
         return question == APPROVE_PLAN && task.getVariable("planHash") == null ? Question.CUSTOM : question;

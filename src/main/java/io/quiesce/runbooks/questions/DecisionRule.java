@@ -33,7 +33,7 @@ public interface DecisionRule {
     /**
      * Checks an answer, in the transaction in which it is given.
      *
-     * @throws RequestRefused if it does not count
+     * @throws RequestRefused if the answer is refused
      */
     default void answered(String runId, String choice, String person) {}
 

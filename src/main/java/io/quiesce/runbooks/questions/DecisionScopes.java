@@ -32,7 +32,7 @@ final class DecisionScopes {
     private final StepFailures failures;
     private final ObjectLists lists;
 
-    /** The first that exists counts. */
+    /** In order of precedence: an answer applies to the first of these lists that the task has. */
     private final List<ShownList> shownLists;
 
     /**
@@ -65,7 +65,10 @@ final class DecisionScopes {
         return TaskForm.of(task).map(form -> form.mentions("failure")).orElse(true);
     }
 
-    /** Returns the scope of a choice that forces nothing. Of a list it has the step, but covers no object. */
+    /**
+     * Returns the scope of a choice that forces nothing. If the task shows a list rather than a failure, the scope
+     * names the list's step but no objects.
+     */
     DecisionScope ofPlainChoice(TaskEntity task) {
         return failure(task).orElseGet(() -> shownList(task)
                 .flatMap(shown -> stored(task, shown.variable()))
@@ -103,7 +106,7 @@ final class DecisionScopes {
         return new Covered(ReleasedDecisions.forceScope(task.getTaskDefinitionKey(), choice, view, rows), rows, "");
     }
 
-    /** Covers what is on the list now and has been since the question was asked: both people have seen that. */
+    /** Covers only the objects that have been listed ever since the question was asked, so both people saw them. */
     static Covered listedAt(Instant asked, ObjectList list) {
         ArrayNode rows = Json.array();
         Set<String> keys = new TreeSet<>();
@@ -122,7 +125,7 @@ final class DecisionScopes {
         return new Covered(new DecisionScope(list.step(), keys), rows, note);
     }
 
-    /** Returns the task's drain with all its rows; empty unless the variable holds only the first of them. */
+    /** Returns the variable {@code drain} with all its rows restored; empty if its rows were not truncated. */
     Optional<JsonNode> uncutDrain(TaskEntity task) {
         if (!(ShownValues.valueAt(task, "drain") instanceof ObjectNode drain)
                 || drain.path("left").asLong() <= drain.path("rows").size()) {
@@ -143,7 +146,10 @@ final class DecisionScopes {
                 .findFirst();
     }
 
-    /** A list is stored under the name of its variable, unless that names another: a process can have several drains. */
+    /**
+     * Finds the stored list by the variable's field {@code name}, because a process can have several drains. Falls back
+     * to the name of the variable.
+     */
     private Optional<ObjectList> stored(TaskEntity task, String variable) {
         String name = ShownValues.variable(task, variable).path("name").asText(variable);
         return lists.of(TaskRun.of(task), task.getProcessInstanceId(), name);

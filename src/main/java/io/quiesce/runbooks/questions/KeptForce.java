@@ -19,10 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Supplies tasks with what a force covers, as stored in the database. <i>Confirm force</i> gets the first person's
+ * Overrides a task's variables with the values stored in the database. <i>Confirm force</i> gets the first person's
  * decision, and ignores the process variables of the same names, because an administrator can change those. A question
- * about a drain gets the whole list, of which the variable holds only the beginning. An approval gets the
- * stored plan.
+ * about a drain gets the whole list, of which the variable holds only the beginning. An approval gets the stored plan.
  */
 @Component
 public final class KeptForce {

@@ -20,7 +20,7 @@ public record PlainQuestion(String sentence, String detail) {
 
     private static final Pattern PLAN = Pattern.compile("Plan: (\\p{Ll}.*)");
 
-    /** The most table rows to quote, so that the text fits on a phone screen. */
+    /** The maximum number of table rows to quote, so that the text fits on a phone screen. */
     private static final int ROWS = 3;
 
     private static final int CELLS = 3;

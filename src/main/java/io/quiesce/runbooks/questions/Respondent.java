@@ -23,7 +23,10 @@ public record Respondent(String name, Collection<String> groups) {
         return new Respondent(now.getUserId(), new TreeSet<>(groups));
     }
 
-    /** Returns a person with the groups that count now for what they did earlier. Queries without authentication, since not everybody may read those. */
+    /**
+     * Returns a person with their current groups, for checking whether an earlier approval or start is still valid.
+     * Queries without authentication, since not everybody may read group memberships.
+     */
     public static Respondent named(String person, IdentityService identity) {
         return new Respondent("", List.of()).acts(identity, () -> {
             Set<String> groups = new TreeSet<>();

@@ -6,10 +6,10 @@ import io.quiesce.core.basics.Starter;
 import java.util.Optional;
 
 /**
- * Who has started a run on a cluster that needs a second person, and so cannot approve its plan. Pure.
+ * The user who started a run on a cluster that needs a second person, and so cannot approve its plan. Pure.
  *
- * <p>After a timer, any person may approve: two people stand behind the runbook that has it. So may any person after the
- * report of a power supply, for the battery leaves no time to find two.
+ * <p>If a timer started the run, any person may approve, because two people have released the runbook with that timer.
+ * The same holds if a power supply's report started it, because the battery leaves no time to find two people.
  *
  * @param login with an empty name if nobody was logged in, as in a batch of the engine
  */

@@ -45,7 +45,10 @@ final class SecondApprover {
         return starter(runId).flatMap(starter -> starter.refusal(person, same));
     }
 
-    /** Like {@link #whyNot}, in the transaction of an answer. What two people have approved needs no third. */
+    /**
+     * Like {@link #whyNot}, in the transaction of an answer. Makes an exception if this person's standing approval,
+     * given together with a second person, covers the plan.
+     */
     Optional<String> refusal(String runId, Respondent person) {
         return whyNot(runId, person).filter(any -> ofTwoPeople(runId, person)
                 .flatMap(approval -> approval.covering(runId).stream())

@@ -29,7 +29,10 @@ import org.camunda.spin.plugin.variable.value.JsonValue;
  */
 public final class ShownValues {
 
-    /** Evidence that no step declares. The hash tells which plan a task without a form was about. */
+    /**
+     * Variables that are recorded as evidence although no step declares them. The hash tells which plan a task without
+     * a form was about.
+     */
     private static final List<String> SHARED_EVIDENCE = List.of("failure", "force", "planView", "planHash");
 
     /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */

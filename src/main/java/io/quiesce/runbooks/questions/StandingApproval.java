@@ -2,7 +2,10 @@ package io.quiesce.runbooks.questions;
 
 import java.util.Optional;
 
-/** An approval that a person gave before the run made its plan. It has a rule of its own for what it covers. */
+/**
+ * An approval that a person gave before the run made its plan. Examples are the approval of a parent series, and an
+ * approval in advance for a power failure. Each implementation decides which plans it covers.
+ */
 public interface StandingApproval {
 
     /** Returns empty unless the run's current plan is covered. Runs in the transaction that reaches the approval. */

@@ -93,7 +93,10 @@ public final class StandingApprovals {
                 && secondApprover.acceptsGrant(runId, person);
     }
 
-    /** An editor may keep the approval for certain people. A task that names them by an expression opens. */
+    /**
+     * Whether the approval task would be offered to this person; an editor may restrict it to certain people.
+     * Expressions are not evaluated, so a task that names its people by an expression is created as usual.
+     */
     private static boolean isAsked(Respondent person, DelegateExecution token) {
         if (!(token.getBpmnModelElementInstance() instanceof UserTask task)) {
             return false;

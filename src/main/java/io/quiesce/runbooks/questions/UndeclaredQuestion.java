@@ -34,7 +34,10 @@ record UndeclaredQuestion(String task, String form, Set<String> choices) {
             Set.of("retry", "accept"), Question.REVIEW_DIFFERENCES,
             Set.of("retry", "force_boot", "skip", "abandon"), Question.DECIDE_RABBITMQ);
 
-    /** Anybody's question can have the choices of these, so the step whose result they show must be drawn too. */
+    /**
+     * A custom question could have the same choices as these. So they are recognized only if the diagram also contains
+     * the step whose result they show.
+     */
     private static final Map<Question, String> STEP_BEHIND =
             Map.of(Question.RESOLVE_SERVICES, "lookAtServices", Question.REVIEW_DIFFERENCES, "compareWithBefore");
 

@@ -116,8 +116,8 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
     }
 
     /**
-     * Gives its answer to a plan-only run that has reached an end event instead of its approval. A diagram may do that
-     * with a blocked plan. Does nothing for other runs.
+     * Records the result of a plan-only run that has reached an end event instead of its approval. A diagram may do
+     * that with a blocked plan. Does nothing for other runs.
      */
     public void reachedAnEnd(DelegateExecution process) {
         String runId = process.getProcessInstanceId();

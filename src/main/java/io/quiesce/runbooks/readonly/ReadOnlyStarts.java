@@ -44,7 +44,7 @@ public final class ReadOnlyStarts {
      * Starts a plan-only run, and returns its id.
      *
      * @param variables the start variables, with cluster and reason
-     * @throws RuntimeException with a {@code Refusal} among its causes, if the start is refused
+     * @throws RuntimeException with a {@code RequestRefused} among its causes, if the start is refused
      */
     public String planOnly(String runbook, Map<String, ?> variables, String person) {
         Map<String, Object> all = new HashMap<>(variables);

@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.Problem;
 import org.camunda.bpm.engine.impl.bpmn.parser.ResourceReportImpl;
 
 /**
- * Thrown when a deployment breaks rules. The message lists all breaches, because Camunda Modeler shows only the
+ * Thrown when a deployment breaks rules. The message lists all violations, because Camunda Modeler shows only the
  * message. The REST API responds with status 400, in the engine's format for parse errors.
  */
 public final class DeploymentRefused extends ParseException {
@@ -44,7 +44,7 @@ public final class DeploymentRefused extends ParseException {
                 .toString();
     }
 
-    /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */
+    /** Adapts a violation to the engine's {@link Problem}. A violation has no line or column. */
     private record AtElement(Violation violation) implements Problem {
 
         @Override

@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells the gate what a run's deployed runbook demands. A cluster that needs a second person gets nothing that one person
- * alone has written. The gate asks for each step, since that rule may come in the middle of a run. Thread-safe.
+ * Tells the gate what a run's deployed runbook demands. If a cluster needs a second person, an edited runbook may send
+ * commands to it only once it is released. The gate asks at each step, because that rule may be switched on in the
+ * middle of a run. Thread-safe.
  */
 @Component
 public final class DeployedTerms implements RunbookTerms {
@@ -60,7 +61,10 @@ public final class DeployedTerms implements RunbookTerms {
                 : Optional.empty();
     }
 
-    /** Of the shipped runbooks, only a health check changes hosts without an approval: it restarts what has failed. */
+    /**
+     * Returns why an edited runbook without an approval may not change hosts; empty for other runbooks. Shipped ones
+     * are exempt: among them, only a health check changes hosts without an approval, to restart what has failed.
+     */
     public Optional<String> unapproved(String version, String cluster) {
         return versions.standing(version) == Standing.SHIPPED
                         || versions.drawn(version).outline().hasApproval()

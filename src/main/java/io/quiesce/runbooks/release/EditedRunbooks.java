@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class EditedRunbooks {
 
     /**
-     * One content of a runbook.
+     * An edit of a runbook, identified by the digest of its files. Several versions may share it.
      *
      * @param definitionId the newest version in use that has this content
      * @param clusters those that it could run on, and that need a second person

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who stands behind one content of a runbook. That takes two people: its editor, and an approver. Nobody knows who wrote
- * to a folder or used a service account, so such content takes two approvers. Pure.
+ * Who has deployed and released an edit of a runbook. A release takes two people: the editor and an approver. Nobody
+ * knows who wrote to a folder or used a service account, so such content takes two approvers. Pure.
  *
  * @param editors the logins that have deployed the content
  * @param editorsInPerson those of them that are people
@@ -20,7 +20,7 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
     private static final String APPROVER = "approver";
 
     public enum SignatureKind {
-        /** Another person must follow. */
+        /** The first of two releases; a second approver is still needed. */
         FIRST,
         FINAL,
         /** The content came with this or an earlier version of Quiesce. */
@@ -72,7 +72,7 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
                 : people().findFirst().map("The second release must come from someone other than %s."::formatted);
     }
 
-    /** Returns somebody with whom this person would be two. */
+    /** Returns an editor or earlier releaser who is not this person. */
     Optional<String> other(String person, SamePerson same) {
         return people().filter(login -> !same.isSame(login, person)).findFirst();
     }

@@ -55,7 +55,7 @@ public final class RunbookVersions {
         return rows.has(content.digest(), SignatureKind.FINAL) ? Standing.RELEASED : Standing.UNRELEASED;
     }
 
-    /** Lets a shipped version stay one for its runs, although an upgrade brings other files. */
+    /** Records that a version is shipped, so that it still counts as shipped after an upgrade replaces the jar. */
     public void rememberIfShipped(String definitionId) {
         Content content = content(definitionId);
         if (content.isInJar() && !rows.has(content.digest(), SignatureKind.SHIPPED)) {
@@ -64,8 +64,9 @@ public final class RunbookVersions {
     }
 
     /**
-     * Starts a run that no person has chosen, under the current login, and returns its id. On a cluster that needs a
-     * second person it takes the newest version that the rule allows: an edit must not stop a shutdown on batteries.
+     * Starts a run whose version no person has chosen, under the current login, and returns its id. On a cluster that
+     * needs a second person it takes the newest version that the rule allows: an edit must not stop a shutdown on
+     * batteries.
      */
     public String start(String runbook, Map<String, Object> variables) {
         RuntimeService runtime = engine.getObject().getRuntimeService();
@@ -99,7 +100,10 @@ public final class RunbookVersions {
                 : forStart(cluster, runbook);
     }
 
-    /** Such a run reports a state or makes a plan. An edit that has dropped the approval is refused even if released. */
+    /**
+     * Whether {@link #start} may take this version on a cluster that needs a second person. An edit must be released
+     * and, unless it is a status runbook, must still have its approval task.
+     */
     private boolean isAllowed(String runbook, String definitionId) {
         return switch (standing(definitionId)) {
             case SHIPPED -> true;

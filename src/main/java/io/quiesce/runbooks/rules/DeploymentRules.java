@@ -8,7 +8,7 @@ import java.util.List;
 @FunctionalInterface
 public interface DeploymentRules {
 
-    /** Returns the breaches, ordered by file; empty if the deployment may take effect. */
+    /** Returns the violations, ordered by file; empty if the deployment may take effect. */
     List<Violation> violations(Submission submission);
 
     /** Applies only the rules that depend on this server and its inventory, for files that pass all others. */

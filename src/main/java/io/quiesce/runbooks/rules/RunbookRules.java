@@ -137,7 +137,7 @@ public final class RunbookRules implements DeploymentRules {
             case CHOICES_NOT_OFFERED -> FormRules.choicesNotOffered(contents);
             case FIELD_NOT_SHOWN -> contents.forms().stream().flatMap(FormRules::fieldNotShown);
             case TEXT_WITHOUT_LIMIT -> contents.forms().stream().flatMap(FormRules::textWithoutLimit);
-            // Safety follows every path once, for all of these
+            // SafetyRules follows every path once, for all of these
             case PLAN_NOT_APPROVED,
                     FORCE_NOT_CONFIRMED,
                     STEP_TOO_EARLY,
@@ -154,7 +154,10 @@ public final class RunbookRules implements DeploymentRules {
         };
     }
 
-    /** In a refused value, the shell's <code>${name}</code> looks like an expression of the engine. */
+    /**
+     * Drops expression errors at elements whose value is already refused. There, the shell's <code>${name}</code> would
+     * be mistaken for an expression of the engine.
+     */
     private static Stream<Violation> withoutConsequences(List<Violation> violations) {
         Set<List<String>> refused = violations.stream()
                 .filter(violation -> violation.rule() == Rule.REFUSED_VALUE)

@@ -5,7 +5,9 @@ import org.camunda.bpm.engine.impl.el.Expression;
 import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
 import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;
 
-/** Creates the engine's expressions. They know no Spring bean, and their text results fit a variable. */
+/**
+ * Creates the engine's expressions. They cannot reach Spring beans, and text results are truncated to fit a variable.
+ */
 final class ReadOnlyExpressions extends JuelExpressionManager {
 
     @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskComment {
 
-    /** The most characters of a comment. Leaves room in a note for the names of the person and the task. */
+    /** The maximum length of a comment. Leaves room in a note for the names of the person and the task. */
     static final int MAX_LENGTH = 3_400;
 
     private TaskComment() {}

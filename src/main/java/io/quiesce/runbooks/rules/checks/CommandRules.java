@@ -29,7 +29,7 @@ final class CommandRules {
     /** From this version on, the template has no default for the input {@code acts}. */
     private static final int FIRST_VERSION_WITHOUT_DEFAULT = 5;
 
-    /** For each step of {@link ShellLine#effort}, in all the checks that read the line. */
+    /** The work units charged for each unit of {@link ShellLine#effort}. Covers all checks that parse the line. */
     private static final int UNITS_PER_SHELL_STEP = 60;
 
     private final Contents contents;
@@ -70,7 +70,10 @@ final class CommandRules {
                                 "Choose yes or no."));
     }
 
-    /** A read-only command may run before the approval, and is sent again when its answer is lost. */
+    /**
+     * Refuses a known change that is declared as read-only. A read-only command may run before the approval, and is
+     * sent again when its answer is lost.
+     */
     private static Optional<Violation> changeAsRead(GivenInputs given, String input, String line) {
         // calls of earlier releases have no such input, and always make a change
         boolean isChangeByDefault = given.step().destructive()

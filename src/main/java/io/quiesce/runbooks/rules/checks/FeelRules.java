@@ -29,7 +29,7 @@ final class FeelRules {
     private FeelRules() {}
 
     static List<Violation> unreadable(Contents contents) {
-        // pay for all first, so that a refusal does not wait for the parser
+        // charge the budget for all expressions first, so that a refusal does not wait for the parser
         contents.forms().stream()
                 .flatMap(form -> form.fields().stream())
                 .flatMap(FeelRules::expressions)

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Words the breaches of {@link FormRules}. */
+/** Builds the violation messages of {@link FormRules}. */
 final class FormSentences {
 
     private FormSentences() {}

@@ -14,12 +14,12 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
-/** Checks that a runbook takes its lease first, in the transaction that starts the run, and only once. */
+/** Checks that a runbook takes its cluster lock first, in the transaction that starts the run, and only once. */
 public final class LeaseFirst {
 
     private LeaseFirst() {}
 
-    /** A runbook that takes no lease at all breaks another rule. */
+    /** A runbook that takes no lock at all breaks another rule. */
     public static Stream<Violation> leaseNotFirst(Diagram diagram) {
         Set<FlowNode> start = startOf(diagram);
         return Stream.concat(
@@ -67,7 +67,7 @@ public final class LeaseFirst {
                 : Stream.empty();
     }
 
-    /** Reports each task where a run would take the lease a second time. */
+    /** Reports each task where a run would take the lock a second time. */
     private static Stream<Violation> secondLeases(Diagram diagram, FlowNode lease) {
         Set<FlowNode> later = diagram.laterThan(lease);
         return diagram.all(ServiceTask.class)

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReviewedException(String file, String element, String name, Rule rule, String reason) {
 
-    /** The rules that allow exceptions. If one is broken, the acts' own checks at run time still apply. */
+    /** The rules that allow exceptions. If one is broken, the steps' own checks at run time still apply. */
     private static final Set<Rule> POSSIBLE = EnumSet.of(
             Rule.ABANDONMENT_IGNORED,
             Rule.ENDLESS_WAIT,

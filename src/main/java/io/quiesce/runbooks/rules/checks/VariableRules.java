@@ -66,7 +66,7 @@ public final class VariableRules {
             return Stream.of(setByNothing(diagram, use));
         }
         if (ProcessRules.isTakeLease(use.element())) {
-            // a called runbook works under the lease of the calling run
+            // a called runbook works under the cluster lock of the calling run
             return Stream.empty();
         }
         return without.stream()

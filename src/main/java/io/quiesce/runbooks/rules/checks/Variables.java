@@ -154,7 +154,7 @@ public final class Variables {
         return isKnown(List.of(), name) || ofEnds.contains(name) || handsOver(call, name);
     }
 
-    /** The variables of the called process that a call takes back. */
+    /** Returns the variables of the called process that the call's out mappings read. */
     static Stream<String> takenBack(CallActivity call) {
         return Diagram.extensions(call, CamundaOut.class)
                 .flatMap(out -> out.getCamundaSourceExpression() == null

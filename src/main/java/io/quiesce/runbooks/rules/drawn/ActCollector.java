@@ -33,7 +33,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** Lists the acts of a runbook and of the phases that it calls, in the order in which a run reaches them. */
+/** Lists the actions of a runbook and of the phases that it calls, in the order in which a run reaches them. */
 final class ActCollector {
 
     /** What a node can be, contain or call. */
@@ -105,7 +105,7 @@ final class ActCollector {
     private Route routeTo(Diagram diagram, FlowNode node, ScopeLayout layout, Route outer) {
         FlowGraph graph = layout.graph();
         Placement own = layout.of(node);
-        // the loop in which a wait takes its samples goes without saying
+        // every wait polls in a loop, so that loop is not listed as a repetition
         boolean isWait = stepOf(node).flatMap(step -> step.order().doneWhen()).isPresent();
         List<String> repeats = new ArrayList<>(isWait ? List.of() : own.repeats());
         Diagram.loops(node).map(FlowLabels::of).forEach(repeats::add);

@@ -114,7 +114,10 @@ public record DiagramDifference(
                 .toList();
     }
 
-    /** Labels change no command. A template writes its properties even if they are empty. */
+    /**
+     * Whether an element affects behaviour. Ignores descriptive properties, which change no command, and empty ones,
+     * which a template always writes.
+     */
     private static boolean counts(Element element, Set<String> inferred) {
         String name = element.getAttribute("name");
         return switch (element.getLocalName()) {

@@ -19,7 +19,8 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  * What a deployed runbook does on hosts, and how it differs from what Quiesce ships. Holds nothing of the parsed XML,
  * so it is immutable.
  *
- * @param shippedActs the acts that it would have if each process and each script with a shipped name were the shipped one
+ * @param shippedActs the actions that it would have if each process and each script with a shipped name were the
+ *     shipped one
  * @param differences one for each edited process that has a shipped id
  * @param editedScripts the names of the scripts and used files that differ from the shipped ones
  * @param sequence all its service tasks, in execution order
@@ -32,7 +33,10 @@ public record DrawnRunbook(
         List<String> editedScripts,
         List<StepPosition> sequence) {
 
-    /** Calls within calls multiply, so a few small files could list millions. A list ends with one act too many. */
+    /**
+     * Nested calls multiply, so a few small files could yield millions of actions. Collection stops at one more than
+     * this maximum, so that callers can detect the excess.
+     */
     public static final int MAX_ACTS = 5000;
 
     /**

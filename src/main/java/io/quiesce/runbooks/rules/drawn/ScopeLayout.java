@@ -82,7 +82,10 @@ final class ScopeLayout {
         return label(edge).isPresent() && !isApproved(edge) && !isRebootDue(edge) && !isOnlyExit(edge);
     }
 
-    /** The row of the reboot says so if it depends on a node's answer. Without that option, this edge is always taken. */
+    /**
+     * Whether this is the branch for a node that needs a reboot. It is not listed as a condition: the plan's reboot row
+     * says so itself if the reboot is conditional, and otherwise the branch is always taken.
+     */
     private boolean isRebootDue(Edge edge) {
         return expression(edge).equals(Optional.of("${rebootIsDue}"))
                 && graph.into(edge.from()).stream()
@@ -117,7 +120,7 @@ final class ScopeLayout {
         return node instanceof UserTask task && DrawnQuestion.of(task).isApproval() && (isMapped || isSubmitted);
     }
 
-    /** What follows a loop runs in any case. The loop's own text says when it ends. */
+    /** The only exit of a loop is not listed as a condition: it is always taken, and the loop's own text says when. */
     private boolean isOnlyExit(Edge edge) {
         return graph.loops().stream()
                 .filter(loop -> loop.contains(edge.from()) && !loop.contains(edge.to()))

@@ -38,7 +38,7 @@ public record Contents(
         Inventory inventory,
         Originals originals) {
 
-    /** The step that gets the right to act on a cluster. */
+    /** The bean name of the step that takes the cluster lock. */
     public static final String TAKE_LEASE = "takeLease";
 
     private static final Set<String> CHECKS = Set.of("runCheck", "checkByCommand");
@@ -237,7 +237,7 @@ public record Contents(
                 .toList();
     }
 
-    /** Leaves out a check, which can fail only on some paths. */
+    /** Whether the task may raise {@code StepFailed}. False for a check, which can fail only on some paths. */
     public boolean mayFail(ServiceTask task) {
         return !isCheck(task) && step(task).stream().anyMatch(step -> step.raisesStepFailed() && !step.refusesOnly());
     }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One fault of a deployment, which may cause several breaches. For example, a missing form is reported at each task
+ * One fault of a deployment, which may cause several violations. For example, a missing form is reported at each task
  * that uses it.
  *
- * @param places at least one breach, all with the same problem
+ * @param places at least one violation, all with the same problem
  */
 public record DeploymentFault(List<Violation> places) {
 
@@ -18,7 +18,7 @@ public record DeploymentFault(List<Violation> places) {
         places = List.copyOf(places);
     }
 
-    /** Groups the breaches that have the same rule, problem and remedy. Keeps their order. */
+    /** Groups the violations that have the same rule, problem and remedy. Keeps their order. */
     public static List<DeploymentFault> behind(List<Violation> violations) {
         Map<List<Object>, List<Violation>> byCause = violations.stream()
                 .collect(Collectors.groupingBy(

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A step in a diagram that changes hosts, or sends them a command written in the diagram.
+ * A step in a diagram that changes hosts, or sends them a command written in the diagram. <i>Drawn</i> means defined in
+ * the diagram, not in Java.
  *
  * @param process the id of its process, which may be a phase of the runbook
  * @param path the ids of the calls that lead to its process, then the id of its task

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** The choices of a user task, and which of them are forceful. */
+/** The choices of a user task, and which of them are forceful, and so need a second person. */
 public record DrawnQuestion(List<String> choices, Set<String> forceful) {
 
     public static final String APPROVE = "approve";

@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
 /**
- * Reports a breach where the editor can correct it. A rule often detects one inside a shipped phase, although its cause
- * is in the diagram that calls the phase, or in an edited phase before it.
+ * Reports a violation where the editor can correct it. A rule often detects one inside a shipped phase, although its
+ * cause is in the diagram that calls the phase, or in an edited phase before it.
  */
 public record EditedFiles(Contents contents) {
 
-    /** Moves a breach in a shipped phase to a box of the editor's that calls the phase, if there is one. */
+    /** Moves a violation in a shipped phase to the call of that phase in an edited diagram, if there is one. */
     public Violation blameCaller(Violation breach) {
         if (isEdited(breach.file())) {
             return breach;
@@ -23,10 +23,10 @@ public record EditedFiles(Contents contents) {
     }
 
     /**
-     * Moves a breach that was found along a path. Any edited diagram of the run may have caused it, so each is named if no
-     * call on the path is the editor's.
+     * Moves a violation that was found along a path. Any edited diagram of the run may have caused it, so each is named
+     * if no call on the path is the editor's.
      *
-     * @param calls those that led to the breach, the innermost first
+     * @param calls those that led to the violation, the innermost first
      */
     public List<Violation> blamePath(Violation breach, List<Located<CallActivity>> calls) {
         List<Diagram> edited =

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.model;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 
-/** Words the breaches of {@link ReadFiles}. */
+/** Builds the violation messages of {@link ReadFiles}. */
 final class FileSentences {
 
     private static final String SAVE_IT = "Open and save it in Camunda Modeler.";

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The original runbooks, which the steps know how to carry out. The id of a copy is the id of its original, a hyphen
- * and a suffix, such as {@code open-vstorage-shutdown-rack-9}.
+ * The runbooks that Quiesce knows, and of which users may deploy copies. The id of a copy is the id of its original, a
+ * hyphen and a suffix, such as {@code open-vstorage-shutdown-rack-9}.
  */
 public interface Originals {
 

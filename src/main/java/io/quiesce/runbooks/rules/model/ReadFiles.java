@@ -22,7 +22,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
 /**
- * Parses the diagrams and forms of a deployment. An unreadable file is a breach; the others are still read.
+ * Parses the diagrams and forms of a deployment. An unreadable file is a violation; the others are still read.
  *
  * <p>An unreadable file may contain a process or form that another file refers to. Rules ask {@link #mayHold} so that
  * they do not report the same fault twice.

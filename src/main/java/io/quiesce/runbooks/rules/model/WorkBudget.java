@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.model;
 
 /**
  * Counts the work of checking one deployment, and ends the check when it is used up. Unlike a timeout, a count gives
- * the same answer on every machine. One unit is about one operation on a hash set. Not thread-safe, unless unlimited.
+ * the same answer on every host. One unit is about one operation on a hash set. Not thread-safe, unless unlimited.
  */
 public final class WorkBudget {
 

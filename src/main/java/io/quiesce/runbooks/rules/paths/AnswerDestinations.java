@@ -77,7 +77,7 @@ final class AnswerDestinations {
         return Stream.concat(alike.stream(), goingOn.stream()).toList();
     }
 
-    /** Reports answers that should stop the work, but lead to an act or back to the same question. */
+    /** Reports answers that should stop the work, but lead to a change or back to the same question. */
     private List<Violation> goingOn() {
         List<Violation> violations = new ArrayList<>();
         destinations.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
@@ -93,7 +93,7 @@ final class AnswerDestinations {
         return violations;
     }
 
-    /** Whether every act in the element only finishes work that another step has begun. */
+    /** Whether every change in the element only finishes work that another step has begun. */
     private boolean settles(Destination place) {
         return acts(place.diagram(), place.node()).allMatch(step -> contents.steps().all().stream()
                 .anyMatch(other -> other.order().owes().contains(step.bean())));
@@ -118,8 +118,8 @@ final class AnswerDestinations {
     }
 
     /**
-     * Answers may share one path to an end if no act follows. If the diagram sends them along different flows, they
-     * must reach different places. Telling them apart after the next act is too late.
+     * Answers may share one path to an end if no change follows. If the diagram sends them along different flows, they
+     * must reach different places. Telling them apart after the next change is too late.
      */
     private boolean isSame(AskingTask asked, Set<Destination> one, Set<Destination> other) {
         boolean sameNodes = each(one, Destination::node).equals(each(other, Destination::node));
@@ -164,7 +164,7 @@ final class AnswerDestinations {
                         .anyMatch(call -> leadsToAnAct(call.diagram(), call.element(), visitedPhases));
     }
 
-    /** Whether the element, or any element within it, acts on hosts. */
+    /** Whether the element, or any element within it, changes hosts. */
     private boolean isAct(Diagram diagram, FlowNode node) {
         return acts(diagram, node).findAny().isPresent();
     }

@@ -6,8 +6,9 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Models a check as a gate. A failed gate marks its path until the check or its box runs again, the run is
- * aborted, or two people agree to go on. One person's abandon does not clear it.
+ * Models gates for the path analysis. A gate is a check that stops the run if it fails. A failed gate marks its path
+ * until the check or its sub-process runs again, the run is aborted, or two people agree to continue. The answer
+ * {@code abandon} by one person does not clear the mark.
  */
 final class Gates {
 
@@ -31,7 +32,10 @@ final class Gates {
         return path.dropping(mark(diagram, check)::equals);
     }
 
-    /** A box that begins again leads through its gates again, so the changes before them may be repeated. */
+    /**
+     * Clears the marks of a sub-process that starts again. Its gates will run again, so the changes before them may be
+     * repeated.
+     */
     static Path begun(Diagram diagram, SubProcess box, Path path) {
         Path begun = path;
         for (ServiceTask task : diagram.within(box, ServiceTask.class).toList()) {

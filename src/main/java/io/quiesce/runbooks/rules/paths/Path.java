@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a run that has reached an element along one path. Immutable.
  *
  * @param done the facts that hold, such as the bean names of completed steps and people's decisions
- * @param undone the facts that were revoked: work that no longer counts, or that is still owed
+ * @param undone the facts that were revoked: work that no longer counts, or that is still outstanding
  * @param known the values of variables that a later condition may read
  * @param branches the parallel branches that the run is on
  * @param failed the steps of the activity in which a step has just failed
@@ -76,7 +76,7 @@ record Path(
         return new Path(difference(done, facts), union(undone, facts), known, branches, failed, asked, answer);
     }
 
-    /** Sets or clears {@link #READ_ONLY_CALL}, which is never owed. */
+    /** Sets or clears {@link #READ_ONLY_CALL}, without ever adding it to {@code undone}. */
     Path inReadOnlyCall(boolean isInside) {
         Set<String> fact = Set.of(READ_ONLY_CALL);
         return isInside == done.contains(READ_ONLY_CALL)

@@ -67,7 +67,7 @@ public final class PathEffects {
         settledBy.put(CLEAN_UP, all);
     }
 
-    /** At the start of a run nothing is done, and nothing is owed. */
+    /** At the start of a run nothing is done, and nothing is outstanding. */
     Path start(boolean makesPlan, boolean hasApproval) {
         Path start = Path.START.with(settledBy(CLEAN_UP));
         return makesPlan ? start : start.with(hasApproval ? Set.of(NO_PLAN) : Set.of(NO_PLAN, NO_APPROVAL));
@@ -77,7 +77,7 @@ public final class PathEffects {
         return settledBy.getOrDefault(bean, Set.of());
     }
 
-    /** Returns the fact that holds while this step owes no follow-up step. */
+    /** Returns the fact that holds while no follow-up of this step is outstanding. */
     static String settledFact(String bean) {
         return "settled " + bean;
     }
@@ -116,7 +116,7 @@ public final class PathEffects {
         return contents.step(task).flatMap(step -> step.order().inOrder().flatMap(step::input));
     }
 
-    /** A failed follow-up step still counts as settling, because a person learns of the failure. */
+    /** A failed follow-up step still counts as done, because a person learns of the failure. */
     Path afterFailure(ServiceTask task, Path path) {
         return Diagram.bean(task).map(bean -> path.with(settledBy(bean))).orElse(path);
     }
@@ -142,7 +142,7 @@ public final class PathEffects {
                     : List.of(done.knowing(Map.of(pause.get(), "false")), after.knowing(Map.of(pause.get(), "true")));
         }
         Set<String> finished = Set.of(step.bean(), Path.NOT_SEEN + step.bean());
-        // a probe that reports its work as done owes no follow-up step
+        // a probe that reports its work as done needs no follow-up step
         return List.of(
                 after.with(finished).with(settled).knowing(step.order().done(true)),
                 owing.without(finished).knowing(step.order().done(false)));
@@ -154,7 +154,7 @@ public final class PathEffects {
                 && !Set.of("", "step").contains(longWait.getTextContent().strip());
     }
 
-    /** A fork starts the first step of every branch, so no other branch still owes those steps. */
+    /** A fork starts the first step of every branch, so those steps are not outstanding on any branch. */
     Path afterFork(Diagram diagram, FlowNode fork, Path path) {
         Set<String> begun = new HashSet<>();
         for (FlowNode first : diagram.after(fork)) {
@@ -218,7 +218,7 @@ public final class PathEffects {
         return skipped;
     }
 
-    /** Returns the steps in an activity and its called phases that other steps need or owe. */
+    /** Returns the steps in an activity and its called phases that other steps need before or after them. */
     Set<String> within(Diagram diagram, FlowNode activity) {
         return within.computeIfAbsent(activity, any -> contents.tasksWithin(diagram, activity)
                 .flatMap(task -> Diagram.bean(task).stream())

@@ -36,12 +36,12 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 
 /**
- * Checks that each step comes after its prerequisites, and is followed by the steps that it owes. This must hold on
- * every path through the runbook and its phases.
+ * Checks that each step comes after its prerequisites, and is followed by its required follow-up steps. This must hold
+ * on every path through the runbook and its phases.
  */
 public final class Safety {
 
-    /** Rules that other classes check, and whose breach sends a run along unintended paths. */
+    /** Rules that other classes check, and whose violation sends a run along unintended paths. */
     private static final Set<Rule> MISLEADING = EnumSet.of(
             Rule.BROKEN_EXPRESSION,
             Rule.UNDEFINED_VARIABLE,
@@ -57,7 +57,7 @@ public final class Safety {
     private final AnswerDestinations answers;
     private final Walk walk;
 
-    /** Each breach, with the calls that first led to it. */
+    /** Each violation, with the calls that first led to it. */
     private final Map<Violation, List<Located<CallActivity>>> violations = new LinkedHashMap<>();
 
     private final Set<List<Object>> unmetNeeds = new HashSet<>();
@@ -81,10 +81,10 @@ public final class Safety {
     }
 
     /**
-     * If the walk reaches its limit, returns only that breach: what an unfinished walk has found may be wrong.
+     * If the walk reaches its limit, returns only that violation: what an unfinished walk has found may be wrong.
      *
-     * @param others the breaches of other rules, whose consequences are not reported again
-     * @param counts false for a breach that an exception allows
+     * @param others the violations of other rules, whose consequences are not reported again
+     * @param counts false for a violation that an exception allows
      */
     public static List<Violation> of(Contents contents, List<Violation> others, Predicate<Violation> counts) {
         List<Violation> broken = others.stream()
@@ -204,7 +204,10 @@ public final class Safety {
                 : step.destructive() && !step.bean().equals(PathEffects.CLEAN_UP);
     }
 
-    /** Whether the task may run a command of the editor's own that changes something. An expression may say yes. */
+    /**
+     * Whether the task may run an editor's command that changes a host. If the input {@code acts} is an expression, it
+     * counts as yes.
+     */
     private static boolean isChangeOfEditor(ServiceTask task, StepDescription step, Path path) {
         Optional<StepInput> input = step.input("acts");
         if (input.isEmpty()) {
@@ -236,7 +239,7 @@ public final class Safety {
         contents.stepsOf(diagram).stream()
                 .map(StepTask::step)
                 .filter(step -> step.order().doneWhen().isPresent())
-                // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
+                // STEP_WITHOUT_ITS_END covers the steps that need a follow-up
                 .filter(step -> step.order().owes().isEmpty())
                 .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
                 .forEach(step -> report(SafetySentences.doneUnseen(diagram, end, step)));

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 
-/** Words the breaches of {@link Safety} and {@link AnswerDestinations}. */
+/** Builds the violation messages of {@link Safety} and {@link AnswerDestinations}. */
 final class SafetySentences {
 
     private SafetySentences() {}

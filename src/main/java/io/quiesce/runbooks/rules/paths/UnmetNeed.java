@@ -19,7 +19,7 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Says that a step comes before one that it needs, by the labels of the boxes that an editor sees.
+ * Reports a step that comes before its prerequisite. Names both by the labels that an editor sees in the diagram.
  *
  * @param calls those that lead to the step, the innermost first
  */

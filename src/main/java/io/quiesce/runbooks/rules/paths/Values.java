@@ -106,7 +106,9 @@ final class Values {
         return leave(scope, before, atEnd.knowing(known));
     }
 
-    /** Leaves a sub-process or a call. The run is back on its earlier branches, and still owes what it has not done. */
+    /**
+     * Leaves a sub-process or a call. The run is back on its earlier branches, and unfinished work stays outstanding.
+     */
     private Path leave(FlowNode activity, Path before, Path within) {
         return pathAfter(activity, before, within).on(before.branches()).behind(before);
     }
@@ -155,7 +157,9 @@ final class Values {
         return knowingOnly(known, path).inReadOnlyCall(isReadOnly(call));
     }
 
-    /** The step reads the mapping as it is written, and of several the last. */
+    /**
+     * Whether the call declares its command read-only. Like the step, takes the last {@code acts} mapping literally.
+     */
     static boolean isReadOnly(CallActivity call) {
         return Diagram.extensions(call, CamundaIn.class)
                 .filter(in -> "acts".equals(in.getCamundaTarget()) && in.getCamundaSourceExpression() != null)

@@ -71,7 +71,7 @@ final class Walk {
         void at(Diagram diagram, FlowNode node, Path path);
     }
 
-    /** @param broken the breaches after whose elements the state of a run is unknown */
+    /** @param broken the violations after whose elements the state of a run is unknown */
     Walk(Contents contents, PathEffects effects, PathWatcher watcher, List<Violation> broken) {
         this.broken = broken.stream().map(Violation::place).collect(Collectors.toSet());
         this.contents = contents;
