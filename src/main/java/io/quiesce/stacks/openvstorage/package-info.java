@@ -1,9 +1,9 @@
 /**
  * The commands that Quiesce sends to Open vStorage nodes, and the decisions that follow from the answers.
  *
- * <p>A verb, such as {@link io.quiesce.remote.hosts.PowerOff}, sends commands to one node and reads its answers. A decision, such as
- * {@code QuorumGuard}, is a pure function. The package knows {@code command}, {@code hosts}, {@code inventory},
- * {@code plan} and Jackson. It knows neither the engine nor a database, so its tests need neither.
+ * <p>A command class, such as {@link io.quiesce.remote.hosts.PowerOff}, sends commands to one node and reads its
+ * answers. A decision, such as {@code QuorumGuard}, is a pure function. Only {@code steps} uses the engine and the
+ * database, so the tests of the other subpackages need neither.
  *
  * <table>
  * <caption>Every program that Quiesce runs on a node. The stand-ins lie in

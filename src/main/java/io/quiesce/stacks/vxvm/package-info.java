@@ -66,7 +66,7 @@
  *     package never reads such an answer as "closed" or "left".
  * <li>An answer may be cut off, or empty because {@code vxconfigd} is disabled. So a parser asks for every part that
  *     another answer names, such as each volume or each member.
- * <li>An exit code proves nothing about the cluster. After each request the run looks at the cluster again.
+ * <li>An exit code proves nothing about the cluster. After each request the run probes the cluster again.
  * <li>No command uses force. {@code docs/stacks/veritas.md} lists the commands that are never sent.
  * <li>Most layouts come from public documents, and some from other programs that read them.
  *     {@code stacks/vxvm/ASSUMPTIONS.md} lists what no document confirms, and which class assumes it.

@@ -165,7 +165,10 @@ public final class ArakoonCensus {
         return new ArakoonCluster(name, majority ? Optional.of(leaders.get(0)) : Optional.empty(), judged);
     }
 
-    /** If no healthy member leads, the leader is one that {@code --who-master} named, or else on a silent node. */
+    /**
+     * Returns the healthy members that say they lead. If there are none, assumes one leader: the master that
+     * {@code --who-master} named, or else a member whose node does not answer.
+     */
     private List<String> leaders(String name, List<String> members, Set<String> unhealthy) {
         List<String> leaders = members.stream()
                 .filter(member -> !unhealthy.contains(member))

@@ -3,13 +3,13 @@ package io.quiesce.stacks.openvstorage.arakoon;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether Arakoon can do without a server. */
+/** Whether Arakoon can do without a node. */
 public sealed interface QuorumVerdict {
 
     /**
-     * The server may be stopped.
+     * The node may be stopped.
      *
-     * @param remaining the quorum without the server, by the name of the Arakoon cluster
+     * @param remaining the quorum without the node, by the name of the Arakoon cluster
      * @param unproved nodes whose members count as healthy, though their Arakoon is too old to say so
      */
     record Allowed(Map<String, Quorum> remaining, Set<String> unproved) implements QuorumVerdict {
@@ -19,6 +19,6 @@ public sealed interface QuorumVerdict {
         }
     }
 
-    /** The server must stay on; {@code why} tells the operator the reason in full sentences. */
+    /** The node must stay on; {@code why} tells the operator the reason in full sentences. */
     record MustStayOn(String why) implements QuorumVerdict {}
 }

@@ -12,10 +12,10 @@ public record Diagnosis(List<Problem> problems) {
     }
 
     /**
-     * Judges each node by its role. A stopped daemon that only masters need is no problem on an extra node.
-     * Earlier problems become notices, which are not repaired and fail no check.
+     * Judges each node by its role. A stopped daemon that only masters need is no problem on an extra node. Problems
+     * that existed before the run get the severity {@code NOTICE}, so they are not repaired and fail no check.
      *
-     * @param known the keys of the earlier problems, see {@code Survey.problemKeys}
+     * @param known the keys of the earlier problems, see {@code PreflightReadings.problemKeys}
      */
     public static Diagnosis of(ClusterAnswers answers, Set<String> known) {
         List<Problem> problems = new ArrayList<>(NodeProblems.of(answers));
@@ -27,7 +27,10 @@ public record Diagnosis(List<Problem> problems) {
         return new Diagnosis(problems).excusing(known);
     }
 
-    /** Makes a notice of a problem that is known, or whose services all are. Dependent services still get no repair. */
+    /**
+     * Lowers each problem to {@code NOTICE} if its key, or the key of each of its services, is in {@code known}. The
+     * problem stays in the list, so the services that depend on its service are still not started.
+     */
     public Diagnosis excusing(Set<String> known) {
         return new Diagnosis(problems.stream()
                 .map(problem -> known.contains(problem.key()) || known.containsAll(problem.keys())
@@ -36,7 +39,7 @@ public record Diagnosis(List<Problem> problems) {
                 .toList());
     }
 
-    /** Whether nothing but notices is left. */
+    /** Whether no problem is more severe than {@code NOTICE}. */
     public boolean healthy() {
         return problems.stream().allMatch(problem -> problem.severity() == ProblemSeverity.NOTICE);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * The answers of one node in a health check. A part is empty if it does not apply to the node. A part that applies but
- * got no answer is present, and not read.
+ * got no answer holds a {@code NotRead}.
  *
  * @param basics the node's identity, role, services, clock, disks and mounts
  * @param queues on a master, the first sample of the queues

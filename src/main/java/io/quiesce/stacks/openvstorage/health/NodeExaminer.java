@@ -65,7 +65,7 @@ public final class NodeExaminer {
             fi
             """;
 
-    /** A node whose disks cannot be read may hold some, and none of them is known to be mounted. */
+    /** Stands for a list of disks that could not be read. An empty map would claim that the node has no disks. */
     private static final Map<String, MountStatus> UNKNOWN_DISKS = Map.of("*", MountStatus.UNKNOWN);
 
     private final CommandRunner runner;

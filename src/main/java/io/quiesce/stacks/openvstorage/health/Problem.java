@@ -120,7 +120,7 @@ public record Problem(
         return "%s: %s is %s, expected %s".formatted(where, subject, state, expected);
     }
 
-    /** The gravest first, then by place and subject. */
+    /** The most severe first, then by place and subject. */
     @Override
     public int compareTo(Problem other) {
         return ORDER.compare(this, other);

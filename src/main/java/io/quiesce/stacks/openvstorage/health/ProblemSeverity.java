@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.health;
 
-/** Declared from most to least severe. */
+/** How serious a problem is. The constants are declared from most to least severe. */
 public enum ProblemSeverity {
     /** The subject does not work. */
     FAULT,

@@ -112,7 +112,7 @@ final class RabbitProblems {
         });
     }
 
-    /** A node's report of its own state overrides the others' view. */
+    /** Reports the members that other brokers do not list as running, unless the member has reported its own state. */
     private void checkMissedMembers() {
         witnessesByMember(Answering::missed).forEach((member, witnesses) -> {
             if (target(member).flatMap(answers::rabbitState).isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Chooses the next repairs: all those of the lowest layer, to run at the same time. Skips a service that was tried
- * twice, or whose {@linkplain Layer#gateOf gate} has a problem. Pure.
+ * twice, or whose {@linkplain Layer#gateOf prerequisite service} has a problem. Pure.
  *
  * <p>If RabbitMQ is down everywhere, it is thus started on all masters at once. That works no matter which broker
  * stopped last. A problem that only force would solve has no repair.
@@ -37,7 +37,7 @@ public final class RepairOrder {
     /**
      * Returns the next batch.
      *
-     * @param problems all current problems; a gate counts as open unless one of them is about it
+     * @param problems all current problems; a prerequisite service counts as running unless one of them is about it
      * @param tried how often each repair was tried in this run
      */
     public static NextRepairs next(List<Problem> problems, Map<Repair, Integer> tried) {
@@ -64,7 +64,7 @@ public final class RepairOrder {
                 + tried.getOrDefault(Repair.restart(repair.target(), repair.service()), 0);
     }
 
-    /** Whether the service's gate has a problem too. A service must never be started before its gate. */
+    /** Whether the service that this one needs has a problem too. That service must always be started first. */
     private static boolean isGateShut(Repair repair, List<Problem> problems) {
         Optional<Subject> gate = Layer.gateOf(repair.service()).map(name -> Subject.service(name));
         return problems.stream()

@@ -29,7 +29,7 @@ import java.util.Set;
  */
 public final class ServiceProblems {
 
-    /** "It might take a couple of minutes before the Volume Driver is up after a reboot." */
+    /** How long the services of a vPool may take to start after a boot. A volumedriver can need a few minutes. */
     static final Duration VPOOL_BOOT = Duration.ofMinutes(3);
 
     static final Duration BOOT = Duration.ofMinutes(1);

@@ -1,6 +1,9 @@
 package io.quiesce.stacks.openvstorage.health;
 
-/** A subject's text is its kind's text, followed by its name if it has one. */
+/**
+ * The kinds of component that can have a problem. A subject's text is that of its kind, followed by its name if it has
+ * one, as in {@code vPool vp1}.
+ */
 public enum SubjectKind {
     NODE("node"),
     CLOCK("clock"),

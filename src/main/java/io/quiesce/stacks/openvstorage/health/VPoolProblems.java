@@ -36,7 +36,7 @@ final class VPoolProblems {
         this.cluster = answers.cluster().name();
     }
 
-    /** @param known the keys of volumes that did not work before either, see {@code Survey.problemKeys} */
+    /** @param known the keys of volumes that did not work before either, see {@code PreflightReadings.problemKeys} */
     static List<Problem> of(ClusterAnswers answers, Set<String> known) {
         VPoolProblems rules = new VPoolProblems(answers);
         answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())

@@ -21,14 +21,14 @@ public final class Daemons {
 
     public static final List<String> NAMES = List.of("memcached", "nginx", "rabbitmq-server");
 
-    /** The service status of RabbitMQ would only repeat its cluster status. */
+    /** Omits RabbitMQ, because {@code rabbitmqctl cluster_status} already shows whether it runs. */
     private static final List<String> PROBED = List.of("memcached", "nginx");
 
     private static final int SECONDS = 20;
 
     private Daemons() {}
 
-    /** One section each; the command is the same for upstart, System V and systemd. */
+    /** Returns a script that prints one section for each daemon. It works with upstart, System V and systemd. */
     public static String script() {
         StringBuilder script = new StringBuilder("SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\n");
         PROBED.forEach(name -> script.append("section daemon " + statusCommand(name) + "\n"));

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * The Arakoon members and the external programs, as the configuration of Open vStorage lists them.
  *
  * @param clusters the Arakoon clusters by name, each with its members
- * @param outside programs that each master needs, and that run on other machines
+ * @param outside programs that each master needs, and that run on other hosts
  */
 public record Framework(Map<String, List<ArakoonPeer>> clusters, Set<String> outside) {
 

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the configuration of Open vStorage on a master. Arakoon clusters may have any name. They, RabbitMQ and
- * memcached may run on any machine (ovs/lib/nodetype.py of openvstorage/framework). From entries that may hold a
- * password the script prints only the flag {@code internal}, so the password never reaches the transcript.
+ * memcached may run on any host (ovs/lib/nodetype.py of openvstorage/framework). From entries that may hold a password
+ * the script prints only the flag {@code internal}, so the password never reaches the transcript.
  */
 @Sends(value = "ovs config get", source = "openvstorage/framework 2.9, scripts/system/ovs")
 public final class FrameworkProbe {

@@ -98,7 +98,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         return standing == PaxosStanding.LEADS || standing == PaxosStanding.FOLLOWS;
     }
 
-    /** Whether the member may get in step without a repair. */
+    /** Whether the member may get back in sync without a repair. */
     public boolean mayPass() {
         return standing == PaxosStanding.CATCHES_UP || standing == PaxosStanding.SEEKS_A_MASTER;
     }

@@ -175,7 +175,7 @@ public final class NodeProbe {
         List<String> lines = OutputLines.withoutNoise(section.lines());
         List<String> rows =
                 lines.stream().filter(MAY_BE_SERVICE.asMatchPredicate()).toList();
-        // a message beside the rows is harmless, but one in their place is no empty list
+        // ignore a message beside the rows, but refuse a message without rows: it must not read as an empty list
         for (String line : rows.isEmpty() ? lines : rows) {
             Matcher matcher = SERVICE.matcher(line);
             if (!matcher.matches()) {

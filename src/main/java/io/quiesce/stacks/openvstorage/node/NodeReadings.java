@@ -37,7 +37,7 @@ public final class NodeReadings {
         return reasons;
     }
 
-    /** Whether the node ran the command, and its answer is of no use. Unlike silence, that does not pass by waiting. */
+    /** Whether the command ran, but its output is unusable. Waiting may help with a silent node, but not with this. */
     public static boolean isUnreadable(Reading<?> reading) {
         return reading instanceof NotRead<?> failed && failed.result() instanceof Exited;
     }

@@ -19,7 +19,7 @@ public final class OutputLines {
         return NOISE.matcher(line.strip()).matches();
     }
 
-    /** Returns the other lines, stripped. */
+    /** Returns the lines that are not noise, stripped. */
     public static List<String> withoutNoise(List<String> lines) {
         return lines.stream().filter(line -> !isNoise(line)).map(String::strip).toList();
     }

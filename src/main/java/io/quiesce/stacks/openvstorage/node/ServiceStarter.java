@@ -41,7 +41,7 @@ public final class ServiceStarter {
         this.runner = runner;
     }
 
-    /** Runs the repair. The start or restart is an act, so it is executed only once for its id. */
+    /** Runs the repair. The start or restart is sent as a change, which runs only once for each command id. */
     public Reading<RepairOutcome> repair(Repair repair) {
         Reading<ServiceStatus> before = probe(repair);
         if (before instanceof NotRead<ServiceStatus> failed) {
@@ -105,7 +105,7 @@ public final class ServiceStarter {
     }
 
     /**
-     * The script writes directly to the act's stored output, because the started daemon would hold a pipe open. The
+     * The script writes directly to the job's stored output, because the started daemon would hold a pipe open. The
      * daemon is launched so that it survives when the run's own processes are ended.
      */
     static String script(Repair repair) {
@@ -125,7 +125,10 @@ public final class ServiceStarter {
         return "  " + CommandLine.leavingDaemon("timeout", "-s", "KILL", limit, program, first, second) + "\n";
     }
 
-    /** RabbitMQ needs 30 s or more for its peers, a volumedriver restarts its volumes. A watcher would only block. */
+    /**
+     * RabbitMQ needs 30 s or more to find its peers, and a volumedriver must restart its volumes. A watcher gets little
+     * time, because its start blocks until the masters are usable.
+     */
     private static int timeoutSeconds(String service) {
         if (service.equals("rabbitmq-server")) {
             return 90;

@@ -115,7 +115,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
         };
     }
 
-    /** {@code goal/state}: a job whose goal is start runs only in some states. */
+    /** Parses upstart's {@code goal/state}. A job with the goal {@code start} may still be waiting to run. */
     private static Optional<ServiceStatus> ofUpstart(List<String> lines) {
         for (String line : lines) {
             Matcher job = JOB.matcher(line);
@@ -145,7 +145,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
         return firstLine(lines, saysRunning).map(line -> new ServiceStatus(ServiceState.RUNNING, line));
     }
 
-    /** Scripts of System V and their {@code status_of_proc}. */
+    /** Parses the output of a System V init script, as {@code status_of_proc} prints it. */
     private static Optional<ServiceStatus> ofInitScript(int code, List<String> lines) {
         Optional<String> notRunning = firstLine(lines, line -> line.contains(" is not running"));
         if (notRunning.isPresent()) {

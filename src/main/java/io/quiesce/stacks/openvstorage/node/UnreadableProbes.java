@@ -11,7 +11,7 @@ public final class UnreadableProbes {
 
     private final Map<String, String> reasons = new TreeMap<>();
 
-    /** Returns the parser's result, or keeps its complaint under the name of the probe. */
+    /** Returns the parser's result. If the output is unreadable, saves the error under the probe's name instead. */
     public <T> Optional<T> read(String probe, Supplier<T> parser) {
         try {
             return Optional.of(parser.get());

@@ -50,7 +50,7 @@ public final class ForcedBoot {
         record BootRefused(String why) implements BootOutcome {}
     }
 
-    /** Forces the next boot and starts the broker. A repeated act with the same id is not executed again. */
+    /** Forces the next boot and starts the broker. The change runs only once for each command id. */
     public Reading<BootOutcome> force(Target node) {
         Reading<RabbitState> before = Reading.readable(() -> new RabbitMq(runner).status(node));
         if (before instanceof NotRead<RabbitState> failed) {

@@ -109,7 +109,7 @@ public final class BugReportProbe {
         }
 
         /**
-         * Selects the node's logs for these problems. Notices are ignored.
+         * Selects the node's logs for these problems. Those of the severity {@code NOTICE} are ignored.
          *
          * @param nodes the names of all nodes; a problem on none of them concerns the whole cluster
          */

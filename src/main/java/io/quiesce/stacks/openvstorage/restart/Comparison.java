@@ -32,7 +32,7 @@ import java.util.TreeSet;
  */
 public final class Comparison {
 
-    /** What a guest is called here and in the final check. */
+    /** The label of a guest, both in a difference and in the final check. */
     public static final String GUEST = "virtual machine";
 
     private static final int MAX_NAMED = 5;
@@ -189,7 +189,7 @@ public final class Comparison {
         }
     }
 
-    /** The node on which a machine of this name runs now, and did not before. */
+    /** The node on which a guest of this name runs now, and did not before. */
     private Optional<String> newHostOf(String name) {
         return NodeReadings.answers(machines).entrySet().stream()
                 .filter(node -> node.getValue().machines().stream()

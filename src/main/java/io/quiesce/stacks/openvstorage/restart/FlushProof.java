@@ -18,7 +18,7 @@ public final class FlushProof {
 
     private FlushProof() {}
 
-    /** Returns what speaks against it, as the end of a sentence; empty if the data has arrived. */
+    /** Returns why the data may not be in the backend, as the end of a sentence; empty if it has arrived. */
     public static Optional<String> doubt(UnflushedWrites data, VolumeSample sample) {
         return doubts(data, sample).values().stream().findFirst();
     }
@@ -36,7 +36,8 @@ public final class FlushProof {
 
     private static Optional<String> doubtAbout(String node, String key, Optional<Volume> volume, VolumeSample sample) {
         if (volume.isEmpty()) {
-            // a volume that a complete listing of its vPool lacks was deleted; a node may have lost a whole vPool
+            // a volume counts as deleted only if every listing succeeded and shows other volumes of its vPool, because
+            // a node may have lost the whole vPool
             boolean isListed = sample.notRead().isEmpty()
                     && sample.faults().isEmpty()
                     && sample.volumes().stream().anyMatch(other -> key.startsWith(other.vpool() + "/"));

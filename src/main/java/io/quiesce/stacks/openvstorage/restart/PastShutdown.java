@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The recorded state that a restart restores. The record comes from a shutdown, a stop of single servers, or a run that
- * was broken off after it stopped virtual machines.
+ * The recorded state that a restart restores. The record comes from a shutdown, a stop of single nodes, or a run that
+ * was interrupted after it stopped virtual machines.
  *
- * @param run the run that shut down the environment, or the last of the single servers
+ * @param run the run that shut down the environment, or the last of the single nodes
  * @param at when that run was started
  * @param person who started that run; empty if not known
  * @param roles the role of each node that was up; empty if the environment stayed on
  * @param stopped the nodes that went down, in that order
  * @param machines the virtual machines that ran
- * @param known the keys of the problems that already existed, see {@code Survey.problemKeys}
+ * @param known the keys of the problems that already existed, see {@code PreflightReadings.problemKeys}
  */
 public record PastShutdown(
         String run,
@@ -35,7 +35,7 @@ public record PastShutdown(
         known = List.copyOf(known);
     }
 
-    /** Whether the environment as a whole stayed on, and at most single servers went down. */
+    /** Whether the environment as a whole stayed on, and at most single nodes went down. */
     public boolean isOfServers() {
         return roles.isEmpty();
     }

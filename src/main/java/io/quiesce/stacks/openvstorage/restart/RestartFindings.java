@@ -29,7 +29,7 @@ public final class RestartFindings {
     }
 
     /**
-     * All findings, the gravest first.
+     * All findings, the most severe first.
      *
      * @param before the record that the plan was made from; empty if there is none
      * @param usedBy a description of the run that already restored that record; empty if none did
@@ -76,7 +76,7 @@ public final class RestartFindings {
                 .forEach(node -> findings.add(needsConsent(node, RestartCode.BROUGHT_BACK)));
     }
 
-    /** No run stopped the node. If it is down, a person may be working on it. */
+    /** Warns if the node is down although no run has stopped it, because a person may be working on it. */
     private void checkStillUp(String node, PresenceBeforeRestart state) {
         if (state.presence() == NodePresence.DOWN) {
             findings.add(needsConsent(node, RestartCode.DOWN_WITHOUT_A_RUN));

@@ -95,9 +95,8 @@ public record RestartPlan(
      * Makes the plan. Deterministic: the same record and inventory give the same plan.
      *
      * <p>The master that went down last starts first. Only its broker can start without the others, says the
-     * documentation of RabbitMQ 3.3. A master that never went down comes even before it.
-     * After a stop of single servers the plan
-     * includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
+     * documentation of RabbitMQ 3.3. A master that never went down comes even before it. After a stop of single nodes
+     * the plan includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
      *
      * @param before the record of the last shutdown; if empty, roles and order come from the inventory
      * @param staysOff the nodes to leave alone
@@ -139,7 +138,7 @@ public record RestartPlan(
                 .toList();
     }
 
-    /** Returns the unflushed data that this restart can verify, which needs its node. */
+    /** Returns the unflushed data that this restart can verify. Omits the data on nodes that stay off. */
     public List<UnflushedWrites> toVerify() {
         return unflushed.stream()
                 .filter(data -> !leftAlone.contains(data.node()))

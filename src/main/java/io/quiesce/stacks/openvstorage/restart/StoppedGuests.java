@@ -25,8 +25,8 @@ public final class StoppedGuests {
     private StoppedGuests() {}
 
     /**
-     * @param stopped the machines that the next restart would start
-     * @param listings the machines of each node that answers on SSH
+     * @param stopped the guests that the next restart would start
+     * @param listings the guests of each node that answers on SSH
      */
     public static CheckResult of(
             String cluster,

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the guests, clients and volumes elsewhere that depend on one server. Pure.
+ * Finds the guests, clients and volumes elsewhere that depend on one node. Pure.
  *
  * <p>A volume does not follow its guest: framework 2.9 turns the migration off (ovs/lib/storagerouter.py). Another node
  * takes it over only with fencing (volumedriver 6.17, ObjectRouter::permit_steal_).
  *
- * @param owned the keys of the server's volumes
+ * @param owned the keys of the node's volumes
  */
 record Dependants(Survey survey, Target server, Set<String> owned) {
 
@@ -57,14 +57,17 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
         return findings;
     }
 
-    /** A guest that libvirt could not list may run. */
+    /** If libvirt could not list the node's guests, each of them is assumed to be running. */
     private boolean mayRun(String guest, Target node) {
         return survey.machinesOn(node).isEmpty()
                 || survey.machinesToStop(node).stream()
                         .anyMatch(machine -> machine.name().equals(guest));
     }
 
-    /** A client may reach the server's volumes through any node. {@link VPoolFindings} has outsiders at the server itself. */
+    /**
+     * Finds the network clients that depend on the node. They may reach its volumes through any other node.
+     * {@link VPoolFindings} reports the clients outside the cluster that connect to the node directly.
+     */
     private List<Finding> clients() {
         List<Finding> findings = new ArrayList<>();
         Map<Target, Set<String>> usesByNode = new TreeMap<>();
@@ -101,7 +104,10 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
         return findings;
     }
 
-    /** The volume tries its slaves in turn, and fails if none works (MDSMetaDataStore::do_failover_). */
+    /**
+     * Warns of the owner's volumes whose master metadata server is on the node to be stopped. Such a volume tries its
+     * slaves in turn, and fails if none works (MDSMetaDataStore::do_failover_).
+     */
     private List<Finding> metadataOfVolumesOn(Target owner) {
         List<Finding> findings = new ArrayList<>();
         Map<String, String> names = survey.diskNames();

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides whether the other nodes can do without one server. The plan asks this, and so does each step that disrupts
- * the server. A check that cannot be completed blocks. Pure.
+ * Decides whether the other nodes can do without one node. The plan asks this, and so does each step that disrupts the
+ * node. A check that cannot be completed blocks. Pure.
  *
  * <p>If another node does not answer, that needs consent. It blocks only if it endangers a quorum or a transaction log.
  */
@@ -40,10 +40,10 @@ public final class Obstacles {
     }
 
     /**
-     * Returns the findings, the gravest first.
+     * Returns the findings, the most severe first.
      *
-     * @param quorum the verdict for this server from a live count of the Arakoon members
-     * @param ownedBefore the keys of the server's volumes in the plan. Once its volumedriver is down, nobody reports them
+     * @param quorum the verdict for this node from a live count of the Arakoon members
+     * @param ownedBefore the keys of the node's volumes in the plan. Once its volumedriver is down, nobody reports them
      */
     public static List<Finding> of(Survey survey, Target server, QuorumVerdict quorum, Set<String> ownedBefore) {
         VolumeSample sample = survey.volumeSample();
@@ -74,7 +74,7 @@ public final class Obstacles {
         });
     }
 
-    /** Blocks if the volumes of other nodes may depend on this server's copy of their latest writes. */
+    /** Blocks if the volumes of other nodes may depend on this node's copy of their latest writes. */
     private void checkTransactionLogs(VolumeSample sample, Set<String> owned) {
         Dtl dtl = Dtl.of(sample, server);
         List<Volume> silent = dtl.silent().stream()
@@ -138,7 +138,10 @@ public final class Obstacles {
         }
     }
 
-    /** An unreadable list of members may hide votes, unless another master has a readable one. */
+    /**
+     * Blocks if the member list of an Arakoon cluster is unreadable, because the quorum might then be miscounted. One
+     * master with a readable list is enough.
+     */
     private void checkMembersAreKnown() {
         Set<String> known = Framework.merge(survey.facts().values()).clusters().keySet();
         survey.facts().forEach((node, facts) -> facts.arakoonClusters().stream()

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a server may be stopped. Without the server, strictly more than half of the members of every Arakoon
+ * Decides whether a node may be stopped. Without the node, strictly more than half of the members of every Arakoon
  * cluster must stay healthy. Refuses if that cannot be established. Pure.
  */
 public final class QuorumGuard {
@@ -24,7 +24,7 @@ public final class QuorumGuard {
     private QuorumGuard() {}
 
     /**
-     * Decides about one server, whatever its role. If an Arakoon cluster has already lost its majority, even an extra
+     * Decides about one node, whatever its role. If an Arakoon cluster has already lost its majority, even an extra
      * node must stay on.
      *
      * @param clusters a fresh result of {@code ArakoonCensus.count}

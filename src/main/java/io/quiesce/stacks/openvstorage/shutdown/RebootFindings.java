@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Derives from a survey the findings for rebooting one node: those for stopping it, and a few more. Pure. */
+/** Makes the pre-flight findings for rebooting one node: those for stopping it, and a few more. Pure. */
 public record RebootFindings(Survey survey, Target node) {
 
-    /** All findings, the gravest first. */
+    /** All findings, the most severe first. */
     public List<Finding> all(RebootPlan plan, QuorumVerdict quorum) {
         List<Finding> findings = new ArrayList<>(ServerFindings.of(survey, node, true, quorum));
         findings.removeIf(finding -> ServerCode.BACKEND_NODE.id().equals(finding.code()));
@@ -39,7 +39,10 @@ public record RebootFindings(Survey survey, Target node) {
                 .toList();
     }
 
-    /** One finding for each fault, so that a series goes on when one has passed, and asks when one is new. */
+    /**
+     * Reports the existing faults of the other nodes. Each gets its own finding, so that a series continues when an
+     * accepted fault has gone, and asks a person when a new one appears.
+     */
     public List<Finding> faultsOfOthers() {
         Set<String> keys = survey.problemKeys();
         List<Finding> findings = new ArrayList<>();

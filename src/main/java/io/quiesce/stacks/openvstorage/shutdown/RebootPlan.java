@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Turns the {@link ShutdownPlan} of one server into the plan of its reboot. The diagram adds the patch and the reboot
+ * Turns the {@link ShutdownPlan} of one node into the plan of its reboot. The diagram adds the patch and the reboot
  * itself.
  *
- * <p>Acts and hash name the vPools and not their volumes. A node may take over the volumes of one that reboots before
- * it, and the approval of a series must still cover flushing them.
+ * <p>The actions and the hash name the vPools and not their volumes. A node may take over the volumes of one that
+ * reboots before it, and the approval of a series must still cover flushing them.
  *
  * @param leftOff the guests that an earlier run stopped on this node, and that this run starts with the others
  */
@@ -42,7 +42,7 @@ public record RebootPlan(List<String> leftOff) {
         return acts;
     }
 
-    /** Takes fields and no sentences, so that a stored plan keeps its hash when the wording changes. */
+    /** Hashes values rather than sentences, so that a stored plan keeps its hash when the wording changes. */
     public String hash(ShutdownPlan drain) {
         Canonical text = new Canonical("quiesce open-vstorage reboot plan 1")
                 .add(drain.cluster())

@@ -4,7 +4,7 @@ import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.FindingTemplate;
 import java.util.List;
 
-/** The findings about stopping one server while the cluster keeps working. */
+/** The findings about stopping one node while the cluster keeps working. */
 public enum ServerCode implements FindingCode {
     BACKEND_NODE("This is a backend node. Quiesce cannot check whether the backend tolerates its loss, so this"
             + " runbook does not stop it."),

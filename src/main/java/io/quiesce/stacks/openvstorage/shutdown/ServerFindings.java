@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Derives from a survey the findings for stopping one server while the cluster keeps working. A blocking finding keeps
- * the server online. Pure.
+ * Makes the pre-flight findings for stopping one node while the cluster keeps working. A blocking finding keeps the
+ * node online. Pure.
  */
 public final class ServerFindings {
 
@@ -29,10 +29,10 @@ public final class ServerFindings {
     }
 
     /**
-     * All findings, the gravest first.
+     * All findings, the most severe first.
      *
-     * @param stopMachines whether the server's virtual machines may be stopped; if not, a running machine blocks
-     * @param quorum the verdict for this server from a live count of the Arakoon members
+     * @param stopMachines whether the node's virtual machines may be stopped; if not, a running guest blocks
+     * @param quorum the verdict for this node from a live count of the Arakoon members
      */
     public static List<Finding> of(Survey survey, Target server, boolean stopMachines, QuorumVerdict quorum) {
         ServerFindings rules = new ServerFindings(survey, server);
@@ -60,7 +60,10 @@ public final class ServerFindings {
         }
     }
 
-    /** The clients of the Edge protocol may turn to another node, which then takes the volume over. */
+    /**
+     * Notes how many volumes stop with the node. An Edge client may reconnect to another node, which then takes its
+     * volume over.
+     */
     private void countOwnVolumes() {
         long owned = survey.ownVolumes(server).volumes().stream()
                 .filter(Volume::takesWrites)

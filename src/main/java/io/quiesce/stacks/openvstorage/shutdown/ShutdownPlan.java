@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The plan of a shutdown, node by node. It stops the machines and flushes the pools. Then it powers off the extras
- * together, the masters one by one and, on request, the backends. A plan for one server touches no other node.
+ * The plan of a shutdown, node by node. It stops the guests and flushes the pools. Then it powers off the extras
+ * together, the masters one by one and, on request, the backends. A plan for one node touches no other node.
  *
  * @param server the one node to stop; empty for a shutdown of the whole environment
  * @param machines the virtual machines to stop, with the details that the restart needs
@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * @param backends powered off together at the end; empty if they stay on
  * @param unknown nodes that are not off, but did not answer or reported no role or machine id. A plan with such a node
  *     cannot be approved.
- * @param disks the display name of each volume, by {@code vpool/id}; affects neither the acts nor the hash
+ * @param disks the display name of each volume, by {@code vpool/id}; affects neither the actions nor the hash
  * @param leftOut the nodes and vPools that a person excluded at the start, and their volumes as {@code vpool/id}
  */
 public record ShutdownPlan(
@@ -74,7 +74,7 @@ public record ShutdownPlan(
     }
 
     /**
-     * Makes the plan from a fresh survey. Deterministic: the same survey gives the same plan.
+     * Makes the plan from fresh pre-flight readings. The same readings always give the same plan.
      *
      * <p>The masters that lead the fewest Arakoon clusters go first, because stopping a leader causes an election. Ties
      * keep the inventory's order.
@@ -179,7 +179,7 @@ public record ShutdownPlan(
                 .toList();
     }
 
-    /** Whether this is about one server and not about the whole environment. */
+    /** Whether this is about one node and not about the whole environment. */
     public boolean ofOneServer() {
         return !server.isEmpty();
     }

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * @param rabbit the RabbitMQ state of each master
  * @param daemons the status of memcached and nginx on each node that answered, whatever its role
  * @param disks the ALBA disks of each node that answered, and whether each is mounted
- * @param off nodes that do not answer and whose power control says that they have no power
+ * @param off nodes that do not answer and whose BMC says that they have no power
  */
 public record Survey(
         Cluster cluster,
@@ -90,7 +90,7 @@ public record Survey(
         return factsOf(target).flatMap(NodeFacts::machineId);
     }
 
-    /** Returns one reason for each node with unreadable output. Side probes, which decide nothing, do not count. */
+    /** Returns one reason for each node with unreadable output. Ignores the probes that no decision needs. */
     public Map<String, String> unreadable() {
         Map<String, String> reasons = new TreeMap<>();
         facts().forEach((target, facts) -> facts.arakoonClusters().stream()
@@ -142,7 +142,8 @@ public record Survey(
     }
 
     /**
-     * Returns the node that has this address, by its own word or by the inventory; empty for any other machine.
+     * Returns the node that has this address, according to the node or the inventory; empty for a host outside the
+     * cluster.
      *
      * @param seenFrom the node that reported the address, and that a loopback address means
      */
@@ -169,7 +170,7 @@ public record Survey(
                 .toList();
     }
 
-    /** A master or an extra node may hold disks of the backend too. */
+    /** Whether the node holds ALBA disks. Backend nodes do, and masters and extra nodes may. */
     boolean holdsDisks(Target target) {
         return withRole(OpenVStorage.BACKEND).contains(target)
                 || !disks.getOrDefault(target, Map.of()).isEmpty();
@@ -185,7 +186,8 @@ public record Survey(
     public Map<String, String> diskNames() {
         Map<String, String> disks = new TreeMap<>();
         volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> report.disks()
-                // the owner knows only the file, and the node of the machine adds its name
+                // prefer the longer name: the owner reports only the file, and the guest's node adds the name of the
+                // guest
                 .forEach((key, name) ->
                         disks.merge(key, name, (one, other) -> one.length() < other.length() ? other : one))));
         return disks;

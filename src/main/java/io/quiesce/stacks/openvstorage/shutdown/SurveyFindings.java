@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Decides what a survey means for a shutdown, of the whole environment or of one server. Pure. */
+/** Makes the pre-flight findings for a shutdown, of the whole environment or of one node. Pure. */
 public final class SurveyFindings {
 
     private final Survey survey;
@@ -43,7 +43,7 @@ public final class SurveyFindings {
     }
 
     /**
-     * All findings, the gravest first. Identity and clock belong to the host check of all stacks.
+     * Returns all findings, the most severe first. {@code HostCheck} checks identity and clock for all stacks.
      *
      * @param explained the volumes that get findings of their own, because their node is off
      * @param needsMaster false if only the backend is left to shut down
@@ -60,7 +60,7 @@ public final class SurveyFindings {
         return rules.findings.stream().sorted().distinct().toList();
     }
 
-    /** Judges one server by itself. {@link ServerFindings} checks whether the other nodes can do without it. */
+    /** Judges one node by itself. {@link ServerFindings} checks whether the other nodes can do without it. */
     static List<Finding> about(Survey survey, Target server) {
         SurveyFindings rules = new SurveyFindings(survey);
         rules.checkNodes(List.of(server), survey.ownVolumes(server));
@@ -230,7 +230,7 @@ public final class SurveyFindings {
         }
     }
 
-    /** No state of RabbitMQ stands in the way of a shutdown. */
+    /** Adds only notes, because no state of RabbitMQ prevents a shutdown. */
     private void checkRabbitMq() {
         survey.rabbit().forEach((target, state) -> findings.addAll(RabbitFindings.of(target.node(), state)));
     }

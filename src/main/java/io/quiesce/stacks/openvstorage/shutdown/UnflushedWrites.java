@@ -69,7 +69,7 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
         return node.isEmpty() ? "Any storage node" : node;
     }
 
-    /** Such as {@code up to 736 MiB of db01.raw}. */
+    /** Describes the data, as in {@code up to 736 MiB of db01.raw}. */
     public String what() {
         return (bytes == 0 ? "the last writes to " : "up to " + Naming.size(bytes) + " of ")
                 + Naming.firstFew(disks, NAMED);

@@ -129,7 +129,7 @@ final class VPoolFindings {
                 .toList();
     }
 
-    /** Asks for consent if machines outside the cluster use this node's storage, over the Edge protocol or NFS. */
+    /** Asks for consent if hosts outside the cluster use this node's storage, over the Edge protocol or NFS. */
     private void checkOutsideClients(Target target) {
         Map<String, Set<String>> usesByAddress = new TreeMap<>();
         for (EdgeClient client : survey.edgeClients(target)) {

@@ -56,7 +56,7 @@ public final class OpenVStorageSupport implements StackSupport {
     private static final Map<String, StartSetting> REBOOT_SETTINGS =
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE);
 
-    /** Whether a backend can spare a node is not fully known, so a series takes backend nodes only on request. */
+    /** A series reboots backend nodes only on request, because Quiesce cannot fully check that ALBA can spare one. */
     private static final Map<String, StartSetting> SERIES_SETTINGS = Map.ofEntries(
             Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
             Map.entry(SeriesOptions.ONLY_NODES, SeriesOptions.onlyNodesOr("optional.extra, master")));

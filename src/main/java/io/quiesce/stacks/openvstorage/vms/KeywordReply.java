@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.vms;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.stacks.openvstorage.node.OutputLines;
 
-/** The output of a script that acts on a virtual machine: one keyword, then any details. */
+/** The output of a script that starts or stops a virtual machine: one keyword, then any details. */
 record KeywordReply(String keyword, String details) {
 
     static KeywordReply of(Exited exited) {

@@ -76,7 +76,9 @@ public final class VirtualMachines {
             fi
             """;
 
-    /** Reads the machine's state before an act. If the lookup fails, prints a keyword and a reason and exits with 0. */
+    /**
+     * Reads the machine's state before a change. If the lookup fails, prints a keyword and a reason and exits with 0.
+     */
     private static final String LOOK_FIRST =
             """
             look "$domain"
@@ -131,19 +133,19 @@ public final class VirtualMachines {
                 runner.runProbe(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::parseListing);
     }
 
-    /** Asks a machine to shut down, unless it is off; an act. */
+    /** Asks a guest to shut down, unless it is off. Does not wait for the shutdown. */
     public Reading<MachineStopReply> askToStop(Target target, String name) {
         return stop(target, "shutdown", name, ASK, "Shut down the virtual machine " + name);
     }
 
-    /** Cuts a machine's power, unless it is off; an act, and a person's decision. */
+    /** Cuts a guest's power, unless it is off. The caller must have checked that people confirmed this. */
     public Reading<MachineStopReply> destroy(Target target, String name) {
         return stop(target, "destroy", name, DESTROY, "Power off the virtual machine " + name);
     }
 
     /**
-     * Starts a machine that is off, restoring any saved memory, and checks that it runs; an act. The runner forgets a
-     * failed attempt, so that the same piece of work can try again.
+     * Starts a guest that is off, restoring any saved memory, and checks that it runs. The stored result of a failed
+     * start is discarded, so that the step can try again.
      */
     public Reading<MachineStart> start(Target target, String name) {
         String id = Label.of("vm-start", name);
@@ -228,7 +230,10 @@ public final class VirtualMachines {
         };
     }
 
-    /** A script that has failed before its answer, as on a broken disk, is for a person to decide on. */
+    /**
+     * Handles output without a known keyword. If the script failed, as on a broken disk, returns {@code NotRead} so
+     * that a person decides. If it succeeded, the output is unreadable.
+     */
     static <T> Reading<T> withoutKeyword(String what, Exited exited) {
         if (exited.ok()) {
             throw new Unreadable(what, Reading.endingText(exited), "one known word");

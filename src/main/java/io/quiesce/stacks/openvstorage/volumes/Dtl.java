@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Whether the volumes that other nodes own can do without this node. Each must write to its distributed transaction log
  * ({@code OK_SYNC}) or have none ({@code OK_STANDALONE}). A volume that catches up or is degraded may hold its
- * unflushed writes on one machine only. Pure.
+ * unflushed writes on one node only. Pure.
  *
  * @param behind volumes whose owner does not report the log as in sync, sorted by key
  * @param silent volumes that no owner reported; the only log of their latest writes may be on the leaving node

@@ -74,7 +74,8 @@ public final class VPoolProbe {
     }
 
     /**
-     * Tests a vPool on a node. A repeated act with the same id is not executed again.
+     * Tests a vPool on a node. A repeated call in the same step returns the stored result, until {@link #forget} is
+     * called.
      *
      * @param run makes the file names unique; may contain letters, digits, {@code .}, {@code _} and {@code -}
      */
@@ -92,7 +93,7 @@ public final class VPoolProbe {
         return Reading.of(result, exited -> new Read<>(outcome(exited, files)));
     }
 
-    /** Lets the same piece of work test the vPool again. Call it only after a test has ended. */
+    /** Discards the stored result, so that the step can test the vPool again. Call it only after a test has ended. */
     public void forget(Target target, VPool vpool) {
         runner.forget(target, probeId(vpool));
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * What ties the volumes in one node's report to other nodes.
  *
- * @param guestDisks the disks of the node's virtual machines that lie on a vPool, whether the machines run or not
+ * @param guestDisks the disks of the node's virtual machines that lie on a vPool, whether the guests run or not
  * @param metadataServers the addresses of the metadata servers of the node's own volumes, by {@link Volume#key()}. The
  *     first one is the master
  * @param addresses the node's own IPv4 addresses

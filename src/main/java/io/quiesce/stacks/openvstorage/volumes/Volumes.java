@@ -105,7 +105,7 @@ public final class Volumes {
         return look(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
     }
 
-    /** Makes the snapshot on each volume that the node owns, unless it is there; an act that may be repeated. */
+    /** Makes the snapshot on each volume that the node owns, unless it exists. This change is safe to repeat. */
     public Reading<VolumeReport> begin(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
@@ -124,7 +124,10 @@ public final class Volumes {
                         .describedAsPoll("whether the backend has the snapshots"));
     }
 
-    /** Removes the snapshot, with its early ones, from each volume that the node owns and looks whether it is gone; may be repeated. */
+    /**
+     * Deletes the snapshot, and those of early flushes, from each volume that the node owns. Then checks that they are
+     * gone. This change is safe to repeat.
+     */
     public Reading<VolumeReport> end(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
@@ -133,7 +136,7 @@ public final class Volumes {
     }
 
     /**
-     * Starts the volumes that their owner does not run, and reports only those; an act that may be repeated. Uses no
+     * Starts the volumes that their owner does not run, and reports only those. This change is safe to repeat. Uses no
      * force, so the owner refuses if writes could be lost (docs/restartVolume.md of openvstorage/volumedriver).
      *
      * @param except volume ids that stay as they are

@@ -10,7 +10,9 @@ public enum Actor {
     NONE,
     /** Serviceguard is installed: no runbook may touch CVM behind its back. */
     SERVICEGUARD,
-    /** VCS is installed, but does not answer or does not control CVM. No run may act until that is resolved. */
+    /**
+     * VCS is installed, but does not answer or does not control CVM. No run may change the node until that is resolved.
+     */
     UNCLEAR;
 
     /**

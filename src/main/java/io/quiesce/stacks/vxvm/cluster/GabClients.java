@@ -17,7 +17,10 @@ import java.time.Duration;
 @Sends(value = "fsclustadm cfsdeinit", source = "Veritas InfoScale 7, fsclustadm(1M)")
 public record GabClients(CommandRunner runner) {
 
-    /** Without the option, groups that may run on this node could not fail over between the others meanwhile. */
+    /**
+     * Without {@code -noautodisable}, groups that may run on this node could not fail over between the others
+     * meanwhile.
+     */
     public static final String STOP_VCS = "hastop -local -noautodisable";
 
     public static final String STOP_CFS = "fsclustadm cfsdeinit";

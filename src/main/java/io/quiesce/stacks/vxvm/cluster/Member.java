@@ -65,8 +65,10 @@ public record Member(
     }
 
     /**
-     * Decides which disabled disk groups are shared. One is private if other nodes list their groups, and none of them
-     * has it as shared or disabled. A member without any usable shared group may have lost its master, and with it all marks.
+     * Decides which of this node's disabled disk groups are shared, since a disabled group may lose its {@code shared}
+     * flag. A group counts as private only if other nodes list their groups, and none has it as shared or disabled. On
+     * a member without any usable shared group, all count as shared: it may have lost its master, and with it all
+     * flags.
      */
     public Member comparedWith(Collection<Member> nodes) {
         List<Member> others = nodes.stream()

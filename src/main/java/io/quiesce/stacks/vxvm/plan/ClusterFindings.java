@@ -181,7 +181,7 @@ final class ClusterFindings {
         }
     }
 
-    /** {@link GroupFindings} has the stricter rule for a node that leaves. */
+    /** Warns of a member on which VCS does not run. For the leaving node, {@link GroupFindings} blocks instead. */
     private void checkVcsRuns(Witness member) {
         List<String> witnesses = Witness.names(joined, witness -> witness.view()
                 .vcs()

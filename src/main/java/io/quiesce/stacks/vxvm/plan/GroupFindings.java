@@ -97,8 +97,8 @@ final class GroupFindings {
     }
 
     /**
-     * For a group that stops after the drain. Many agents do not name their processes, so any holder that the run does
-     * not stop may be the group's.
+     * Blocks if a group that stops only after the drain may keep a volume open, because the drain would never end. Many
+     * VCS agents do not name their processes, so any process that the run does not stop may belong to the group.
      */
     private Optional<Finding> holdsUpDrain(ServiceGroup group) {
         StoppedPrograms stopped = StoppedPrograms.of(plan, survey.programsOfGroups());
@@ -162,7 +162,10 @@ final class GroupFindings {
         }
     }
 
-    /** The CVM group stops last, and a parent elsewhere in the child's site might not be able to start again. */
+    /**
+     * Blocks if the group has a firm parent that the run cannot stop first. That is the CVM group, which stops last, or
+     * a parent on another system with a site dependency, which might not be able to start again.
+     */
     private void checkParents(ServiceGroup child) {
         for (ServiceGroup parent : vcs.groups()) {
             boolean isElsewhere = !child.parallel() && !child.activeSystems().containsAll(parent.activeSystems());

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Describes the acts of a leave for people, in the order in which they run. */
+/** Lists the actions of a leave as rows of its plan, in the order in which they run. */
 public final class LeaveActs {
 
     private LeaveActs() {}
 
-    /** @param applications those of the inventory, for their commands; may be empty */
+    /** @param applications the inventory's applications, whose commands the rows show; may be empty */
     public static List<PlannedAct> of(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>(haltingActs(plan, applications));

@@ -34,7 +34,7 @@ public final class LeaveFindings {
         this.node = plan.node();
     }
 
-    /** All findings, the gravest first. */
+    /** All findings, the most severe first. */
     public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
         LeaveFindings rules = new LeaveFindings(survey, plan);
         rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
@@ -79,7 +79,7 @@ public final class LeaveFindings {
                 .all(member, survey.openness()));
     }
 
-    /** A cluster is quiet if nothing changed between two looks. */
+    /** Blocks unless a second probe shows the same membership as the first, with no reconfiguration in between. */
     private void checkSecondLook(String name, Member member) {
         Reading<Membership> later = survey.later().get(name);
         if (later == null) {

@@ -74,8 +74,8 @@ public record LeavePlan(
     }
 
     /**
-     * Makes the plan from the survey, deterministically. The plan omits parts that could not be read, and {@link
-     * LeaveFindings} blocks the run in that case.
+     * Makes the plan from the pre-flight readings, deterministically. The plan omits parts that could not be read, and
+     * {@link LeaveFindings} blocks the run in that case.
      *
      * <p>The master role goes to the first survivor in the inventory whose vxconfigd is enabled. A CFS primary goes to
      * a survivor that has the file system mounted: the new master if possible, otherwise the first. The state of the
@@ -231,7 +231,7 @@ public record LeavePlan(
     private static void addMove(Canonical text, GroupMove move) {
         text.add(move.group()).add(move.to()).add(String.valueOf(move.mounts()));
         if (!move.waitsFor().isEmpty()) {
-            // a plan of an earlier release keeps its hash
+            // added only if present, so that a plan of an earlier release keeps its hash
             text.add(move.from()).list("waits for", move.waitsFor());
         }
     }
@@ -244,7 +244,7 @@ public record LeavePlan(
                 .add(mount.lockKey())
                 .add(mount.primary());
         if (!mount.options().isEmpty()) {
-            // a plan of an earlier release keeps its hash
+            // added only if present, so that a plan of an earlier release keeps its hash
             text.add(mount.options());
         }
         if (mount.isBind()) {

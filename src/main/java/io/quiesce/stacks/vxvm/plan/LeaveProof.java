@@ -70,7 +70,10 @@ public final class LeaveProof {
         return of(plan, node, survivors, () -> false);
     }
 
-    /** @param hasStayedUp asked if the node gives no reason for its leave, since a node that has crashed gives none either */
+    /**
+     * @param hasStayedUp whether the node has stayed up without a reboot. It is called only if the node gives no reason
+     *     for its leave, to rule out a crash
+     */
     public static LeaveVerdict of(
             LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors, BooleanSupplier hasStayedUp) {
         LeaveProof proof = new LeaveProof(plan, survivors, hasStayedUp);

@@ -20,7 +20,7 @@ public final class RebootFindings {
     private RebootFindings() {}
 
     /**
-     * All findings, the gravest first.
+     * All findings, the most severe first.
      *
      * @param hasLeft whether an earlier run has taken the node out of the cluster, and this one finishes its reboot
      */
@@ -39,7 +39,7 @@ public final class RebootFindings {
                 .toList();
     }
 
-    /** A frozen system can leave, but a reboot must also bring it back. */
+    /** Turns the warning about a frozen system into a blocker. Such a system can leave, but could not rejoin. */
     private static Finding forReboot(Finding finding) {
         return VcsCode.SYSTEM_FROZEN.id().equals(finding.code())
                 ? Finding.blocks(finding.subject(), VcsCode.SYSTEM_FROZEN)

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the other nodes can spare the nodes that go. The plan of a leave and the question before each
- * disruption use the same findings, so the approval covers exactly what has not got worse. Pure.
+ * Decides whether the cluster can spare the nodes that are about to leave. The plan of a leave and the check before
+ * each disruption make the same findings. So an approved warning stays accepted, and a new one stops the run. Pure.
  */
 public final class RemainingFindings {
 
@@ -39,8 +39,8 @@ public final class RemainingFindings {
     }
 
     /**
-     * Returns what speaks against a disruption of these nodes now, the gravest first. Their own state does not count,
-     * because they may have left or be down already.
+     * Returns what speaks against a disruption of these nodes now, the most severe first. Their own state does not
+     * count, because they may have left or be down already.
      */
     public static List<Finding> obstacles(
             Cluster cluster, Collection<String> going, Map<String, Reading<Member>> looks) {
@@ -97,7 +97,10 @@ public final class RemainingFindings {
                 .forEach(group -> findings.add(needsConsent(group.name(), RemainingCode.GROUP_FAULTED, member.node())));
     }
 
-    /** Both findings about a plex have one kind: consent that it goes with the node covers its absence afterwards. */
+    /**
+     * Reports the mirrors that the remaining members cannot use. Both findings about a plex share one kind: whoever
+     * accepts that the plex will be detached has also accepted that it is stale afterwards.
+     */
     private void checkMirrors(Layout layout, String volume, List<Plex> plexes) {
         if (plexes.stream().noneMatch(layout::holds)) {
             findings.add(blocks(volume, RemainingCode.LAST_MIRROR, going));

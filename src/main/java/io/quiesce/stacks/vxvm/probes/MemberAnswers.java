@@ -66,7 +66,7 @@ final class MemberAnswers {
         Optional<ClusterMode> mode = required.attempt(() -> ClusterMode.read(part("mode")));
         boolean isMember = membership.filter(Membership::isMember).isPresent();
         boolean configd = mode.map(ClusterMode::configd).orElse(true);
-        // a node that is out is no witness of the cluster
+        // these sections are optional on a node that has left, because its view of the cluster is not used
         SectionReader ofCluster =
                 membership.filter(own -> own.state() == MembershipState.OUT).isPresent() ? optional : required;
 

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 /**
  * Reads the state of one node of a CVM cluster, its view of the cluster, its shared volumes and VCS in one command.
  *
- * <p>The look runs {@code vxstat} for a disk group only while one of its volumes needs a resynchronisation. At other
- * times the figures of {@code vxstat} mean nothing. Leaving it out saves one program call for each group.
+ * <p>The probe runs {@code vxstat} for a disk group only while one of its volumes needs a resynchronisation. At other
+ * times the counters of {@code vxstat} mean nothing. Leaving it out saves one program call for each group.
  */
 @Sends(value = "vxclustadm -v nodestate, nidmap", source = "Veritas InfoScale 7, vxclustadm(1M)")
 @Sends(value = "vxdctl -c mode, protocolversion", source = "Veritas InfoScale 7, vxdctl(1M)")

@@ -50,7 +50,10 @@ final class OpenAnswers {
     private final MountTable mounts;
     private final List<DiskGroup> groups;
 
-    /** The substitutes for unreadable sections only let the others be parsed: {@link #read} then gives no result. */
+    /**
+     * Uses a placeholder for each unreadable section, so that errors in the other sections are found too. {@link #read}
+     * never builds a result from placeholders.
+     */
     OpenAnswers(Probes probes, Sections sections, Predicate<String> isPrivate) {
         this.probes = probes;
         this.sections = sections;
@@ -243,7 +246,10 @@ final class OpenAnswers {
         }
     }
 
-    /** Returns the primary's host name; empty if fsclustadm names none. No volume is open or closed because of it. */
+    /**
+     * Returns the primary's host name; empty if fsclustadm names none. That is no error, because the primary does not
+     * affect which volumes are open.
+     */
     private static String primary(Section section) {
         List<String> hosts = section.lines().stream()
                 .map(String::strip)

@@ -71,7 +71,7 @@ final class Probes {
     /** The section of lsof, which has a timeout of its own. */
     private static final String LSOF = "files";
 
-    /** The main probes of a script share this many timeouts. */
+    /** The deadline of a script allows at most this many probe timeouts for all its main probes together. */
     private static final int MAX_MAIN_TIMEOUTS = 4;
 
     /** Loops over the groups that {@code DiskGroup.readableNames} returns, using the preceding {@code vxdg list}. */

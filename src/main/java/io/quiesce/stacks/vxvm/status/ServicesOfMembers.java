@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads from the probes of a cluster what it has in service. Pure.
+ * Lists the members, service groups and mounts that are in service, for the final check. Pure.
  *
  * @param mounts the points at which each node has a cluster file system
  */
@@ -42,7 +42,7 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
         return Services.of("CVM member", Placement.FIXED, "Bring the node back into the cluster.", joined);
     }
 
-    /** The CVM group is left out, because the members stand for it. */
+    /** Omits the CVM group, which would only repeat the list of members. */
     private Services parallelGroups() {
         Map<String, Reading<List<String>>> online = new TreeMap<>();
         looks.forEach((node, look) -> online.put(node, look.map(member -> member.vcs().stream()
@@ -69,7 +69,7 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
         return new Services("service group", Placement.ANYWHERE, START_GROUP, online, unread);
     }
 
-    /** The mounts of a service group move and stop with it. */
+    /** Omits the mounts of service groups, because they move and stop with their group. */
     private Services mountsOutsideVcs() {
         Set<String> ofGroups = views().flatMap(vcs -> vcs.groups().stream())
                 .flatMap(group -> group.mountPoints().stream())
@@ -84,7 +84,10 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
         return Member.answeredAmong(looks).values().stream().flatMap(member -> member.vcs().stream());
     }
 
-    /** Most of these results exist only while they are not OK, so they have nothing to be compared with one by one. */
+    /**
+     * Merges the storage results into one. Most of them exist only while there is a problem, so the final check would
+     * have no earlier result to compare them with.
+     */
     private static List<CheckResult> asOneCheck(StorageResults storage) {
         List<CheckResult> results = storage.all();
         List<CheckResult> problems = results.stream()

@@ -33,7 +33,7 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
 
     private static final int NAMED = 3;
 
-    /** Returns nothing without a member: {@link MembershipResults} says all there is to say then. */
+    /** Returns no results if the cluster has no member. {@link MembershipResults} reports that case. */
     public List<CheckResult> all() {
         Collection<Member> members = Member.joinedAmong(looks).values();
         if (members.isEmpty()) {

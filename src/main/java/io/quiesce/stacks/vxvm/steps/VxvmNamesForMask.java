@@ -27,7 +27,10 @@ public final class VxvmNamesForMask implements StackNames {
                     .strip()
                     .split("\\s+"));
 
-    /** In {@code hastatus -sum}, {@code vxclustadm nidmap}, {@code vxdctl -c mode} and {@code vxfenadm -d}. */
+    /**
+     * Matches the host names in the output of {@code hastatus -sum}, {@code vxclustadm nidmap}, {@code vxdctl -c mode}
+     * and {@code vxfenadm -d}.
+     */
     private static final List<Pattern> SYSTEMS = Stream.of(
                     "A\\h+%s\\h+[A-Z_]+\\h+\\d",
                     "%s\\h+\\d+\\h+\\d+\\h+(?:Joined|Out)", "master:\\h+%s", "[\\h*]+\\d+ \\(%s\\)")

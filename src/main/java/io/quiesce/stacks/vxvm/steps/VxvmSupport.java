@@ -125,7 +125,9 @@ public final class VxvmSupport implements StackSupport {
         return new StopObstacles(RemainingFindings.obstacles(context.cluster(), names, looks), unreadable);
     }
 
-    /** While the master stays, the plans of the other nodes stay valid, and its role moves only once. */
+    /**
+     * A series takes the CVM master last. The plans of the other nodes then stay valid, and the role moves only once.
+     */
     @Override
     public Map<String, String> findNodesThatGoLast(StepContext context) {
         Cluster cluster = context.cluster();

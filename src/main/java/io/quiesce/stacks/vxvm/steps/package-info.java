@@ -1,7 +1,7 @@
 /**
- * The service tasks of the runbooks for Veritas clusters, and the record of what a leave has taken from a node.
+ * The service tasks of the runbooks for Veritas clusters, and the record of what a leave has stopped or moved.
  *
- * <p>No other package knows it.
+ * <p>Outside this stack, only {@code app} uses it.
  *
  * <table>
  * <caption>The steps of each process in {@code processes/}, in their order</caption>
@@ -36,27 +36,27 @@
  * only if the request was certainly not sent, or if the node refused.
  *
  * <p>A leave can be aborted only in the sub-process <i>Prepare leave</i>, before <i>Leave cluster</i>. So an abort
- * never races with the request. Long waits belong in {@code WaitUntilNodeMayLeave}, the last phase of {@code
- * prepare-leave}. {@code LeaveCluster} looks once more. If something is in the way then, a person can abandon the run but
- * not abort it.
+ * never races with the request. Long waits belong in {@code WaitUntilNodeMayLeave}, the last phase of
+ * {@code prepare-leave}. {@code LeaveCluster} checks once more. If something is in the way then, a person can abandon
+ * the run but not abort it.
  *
  * <h2>The request is safe to repeat</h2>
  *
- * <p>The request to leave is one act with one id, and the node starts it once. If the answer is lost, the step sends
- * the same act again to learn its result. No document names a way to cancel a leave. So the run kills nothing on the
- * node before the node is out.
+ * <p>The request to leave is one job with one id, and the node starts it once. If the answer is lost, the step sends
+ * the same command again to learn its result. No document names a way to cancel a leave. So the run kills nothing on
+ * the node before the node is out.
  *
  * <h2>The wait is not a loop in the diagram</h2>
  *
- * <p>A drain is a loop in the diagram, because a person decides in it. Nobody decides while a node leaves. So the
- * step ends each look with "again, in a while", and holds no thread, connection or job until the next look. Four
- * hours are some 500 looks. Together they make one history row; in a loop, each would make several.
+ * <p>A drain is a loop in the diagram, because a person decides in it. Nobody decides while a node leaves. So the step
+ * ends each poll with {@code Outcome.again}, and holds no thread, connection or engine job until the next one. Four
+ * hours take about 500 polls. Together they make one history row; in a loop, each would make several.
  *
  * <h2>Consent to force</h2>
  *
  * <p>VCS unmounts by force if necessary, and programs may lose data. So a group that only mounts goes offline when
  * its file systems have no user. <i>Offline anyway</i> needs two people, and covers only the holders they saw: see
- * {@code AgreedUse}.
+ * {@code ForcedLeaveConsent}.
  *
  * <h2>A rejoin works from the record</h2>
  *

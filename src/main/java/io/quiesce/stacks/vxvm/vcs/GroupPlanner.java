@@ -62,7 +62,9 @@ public final class GroupPlanner {
         return List.copyOf(moves);
     }
 
-    /** Takes the system that leaves room for most of the later groups. Among equals, the priority decides. */
+    /**
+     * Chooses the system that lets the largest number of later groups be placed too. A tie goes to the VCS priority.
+     */
     private Optional<String> bestTarget(Instance instance, Placement online, Collection<Instance> later) {
         String best = null;
         int most = -1;
@@ -109,7 +111,10 @@ public final class GroupPlanner {
         return !group.parallel() && (switchGroups || group.isClusterService()) ? group.systems() : List.of();
     }
 
-    /** A soft child on any system need only run during the switch, and it does: children stop after their parents. */
+    /**
+     * Whether a plain switch satisfies all dependencies of the group. A soft child that may run on any system is needed
+     * only during the switch. It still runs then, because children stop after their parents.
+     */
     private boolean canSwitch(Instance instance, String system) {
         return stops.isOnHost(instance)
                 && instance.group().links().stream()

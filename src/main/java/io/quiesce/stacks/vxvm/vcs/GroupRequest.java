@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record GroupRequest(Kind kind, GroupMove move, List<GroupMove> awaited, String host) {
 
-    /** A group is either switched, or stopped and perhaps started later. The way back has the same choice. */
+    /** A leave either switches a group, or stops it and perhaps starts it later. A rejoin has the same two options. */
     public enum Kind {
         STOP,
         SWITCH,
@@ -77,7 +77,9 @@ public record GroupRequest(Kind kind, GroupMove move, List<GroupMove> awaited, S
         return kind == Kind.SWITCH_BACK || kind == Kind.START_AT_ORIGIN || (kind == Kind.START && !move.leavesNode());
     }
 
-    /** The texts of the way back are part of the hash of stored plans, and must not change. */
+    /**
+     * Describes the request for the plan. The texts of a rejoin are hashed in stored plans, and must not be reworded.
+     */
     public String description() {
         String where = move.leavesNode() ? "" : " on " + move.from();
         String effect = move.mounts() && move.leavesNode() ? ", which unmounts its file systems" : "";
@@ -124,7 +126,8 @@ public record GroupRequest(Kind kind, GroupMove move, List<GroupMove> awaited, S
      * Whether the cluster shows the request's effect, or no longer needs it. A group that VCS has failed over from its
      * target to a third system has moved too.
      *
-     * @param begun the moves that the run has begun. It starts no group that somebody else has stopped
+     * @param begun the moves that the run has begun. If another group is offline, somebody else has stopped it, and the
+     *     leave does not start it
      */
     public boolean isDone(Vcs vcs, Collection<GroupMove> begun) {
         return vcs.group(move.group())

@@ -59,7 +59,7 @@ final class GroupStops {
         }
     }
 
-    /** A mount below another one needs it, even if nobody has linked their groups. */
+    /** A group needs the children that it is linked to. It also needs any group whose mount contains one of its own. */
     private static boolean needs(Instance parent, Instance child) {
         return !parent.name().equals(child.name())
                 && (parent.group().requires().contains(child.name())

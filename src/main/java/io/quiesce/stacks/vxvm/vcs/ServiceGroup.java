@@ -132,7 +132,10 @@ public record ServiceGroup(
         return flags(system).stream().anyMatch(MOVING::contains);
     }
 
-    /** Returns where the copy that belongs on this system is in transition. For a failover group, that may be anywhere. */
+    /**
+     * Returns the systems on which the group is starting, stopping or migrating. For a parallel group, only
+     * {@code system} is considered.
+     */
     public List<String> transitions(String system) {
         return systems.stream()
                 .filter(other -> isMoving(other) && (!parallel || other.equals(system)))

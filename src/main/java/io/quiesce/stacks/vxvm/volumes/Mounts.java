@@ -92,7 +92,10 @@ public final class Mounts {
         return act("mount", mount.point(), line).describedAs("Mount " + mount.point());
     }
 
-    /** Without its file system, a bind mount would show the local directory under the source's mount point. */
+    /**
+     * Returns shell code that fails unless the device is mounted. A bind mount would otherwise expose the local
+     * directory under the source's mount point.
+     */
     private static String requireMounted(String device) {
         return "%s || { %s >&2; exit 1; }\n"
                 .formatted(

@@ -34,7 +34,9 @@ public final class AbsentOwners {
     }
 
     /**
-     * @param sample without the volumes whose owner the run knows
+     * Finds the volumes that a shutdown need not wait for, because their node is down.
+     *
+     * @param sample the listed volumes, except those whose owner the run already knows
      * @param asked the nodes that were asked for the sample, or that serve no vPool
      */
     public AbsentVolumes find(StepContext context, VolumeSample sample, Set<String> asked) {

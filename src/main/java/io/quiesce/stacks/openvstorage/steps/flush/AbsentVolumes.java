@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * The volumes without an answering owner that a shutdown need not wait for, by {@code vpool/id}. Pure.
  *
  * @param flushed those that were flushed when their node went off, each with that node
- * @param unverified those that go-on passes over, each with its likely node or an empty text
+ * @param unverified those that a shutdown on battery skips under the policy {@code go-on}, each with its likely owner,
+ *     or an empty string if that is unknown
  */
 public record AbsentVolumes(Map<String, String> flushed, Map<String, String> unverified) {
 

@@ -14,8 +14,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /**
- * Templates get no snapshot. A volume that cannot be flushed, such as a halted one, does not count as "not flushed
- * yet". The step fails instead, and a person decides.
+ * Starts the flush by making a snapshot of each volume. Templates get no snapshot. A volume that cannot be flushed,
+ * such as a halted one, does not count as "not flushed yet". The step fails instead, and a person decides.
  */
 @Described(
         name = "Begin flush",
@@ -53,7 +53,8 @@ public final class BeginFlush implements Step {
         }
         records.change(runId, record -> record.withFlushed(true));
         return requests.flush(context, Volumes::begin).unlessSilent(name(), begun -> {
-            // a guest that has started since the stop writes after its snapshot, and may be gone again at the power-off
+            // a guest that runs now writes after the snapshot; record that here, because the guest may be off again by
+            // the time the power-off checks
             if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
                     .running()
                     .isEmpty()) {

@@ -31,7 +31,7 @@ public final class DeleteSnapshots implements Step {
     @Override
     public Outcome run(StepContext context) {
         if (consents.isCutShortBeyondConsent(context.runId())) {
-            // the power-off would refuse as well, but from there no way leads back to the flush
+            // fail here, where a retry repeats the flush; the power-off would refuse too, but cannot return to it
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
         return requests.end(context).unlessSilent(name(), ended -> {

@@ -50,9 +50,10 @@ public final class FlushAfterRestart {
     }
 
     /**
-     * Makes or polls the snapshots. Once there is a verdict, it deletes them and stores the closing statements.
+     * Makes or polls the snapshots. When the wait is over, deletes them and saves a warning or an all-clear for each
+     * node.
      *
-     * @return the doubt about each node whose data has not arrived; empty while the upload deserves more time
+     * @return the reason for each node whose data has not arrived; an empty optional if the caller should poll again
      */
     public Optional<Map<String, String>> verify(StepContext context, RestartPlan plan) {
         if (plan.toVerify().isEmpty()) {

@@ -45,13 +45,20 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
         return sample.unflushedVolumes(leftOut);
     }
 
-    /** Returns what the first flush does not wait for, in a cluster with this many storage nodes. */
+    /**
+     * Returns the nodes, vPools and volumes that the first flush does not wait for.
+     *
+     * @param storageNodes the number of masters and extra nodes in the inventory
+     */
     Set<String> excused(int storageNodes) {
         return PlannedFlush.excused(
                 plan, sample, leftOut, plan.masters().size() + plan.extras().size() < storageNodes);
     }
 
-    /** Whether the first flush waits only for stuck volumes that a person has skipped, so that it can ask at once. */
+    /**
+     * Whether only stuck volumes remain, all of which a person has skipped. Waiting cannot help then, so the run asks
+     * at once whether to continue without them.
+     */
     boolean isHopeless(Set<String> excused) {
         return PlannedFlush.rows(plan, sample, excused).stream()
                         .map(DrainRow::key)
@@ -60,13 +67,16 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
                         .allMatch(volume -> volume.state().stuck());
     }
 
-    /** A volume of other nodes does not go down with the asked ones. But an owner that hangs does not claim its own. */
+    /**
+     * Whether the volume stops with the nodes that were asked. That is true of the volumes they report as their own. It
+     * is also true of a planned volume whose owner cannot be queried, because a hung owner reports nothing.
+     */
     static boolean goesDown(Volume volume, Map<String, String> planned) {
         return volume.state().local() || (volume.state() != VolumeState.UNOWNED && planned.containsKey(volume.key()));
     }
 
     /**
-     * Decides a request of the second flush, which asks only the nodes that are not excused.
+     * Checks the answers to one request of the second flush. The excused nodes were not asked.
      *
      * @param text the sentence about the unfinished volumes, with a placeholder for them
      * @return why the nodes must stay on; empty if the request has had its effect everywhere

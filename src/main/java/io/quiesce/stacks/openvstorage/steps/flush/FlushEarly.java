@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** A node or volume that cannot be flushed is passed over, since the flush after the last guest will ask about it. */
+/**
+ * Flushes on battery while guests are still shutting down. It ignores a node or volume that cannot be flushed, because
+ * the regular flush will ask a person about it.
+ */
 @Described(
         name = "Flush while guests still run",
         text =

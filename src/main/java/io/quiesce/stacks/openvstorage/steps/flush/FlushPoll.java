@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What one request of a flush has shown.
+ * The result of one poll of a flush, as input for its result table.
  *
  * @param disks the names of the volumes, by {@code vpool/id}
  * @param owners the last known node of each volume
@@ -38,7 +38,7 @@ record FlushPoll(
             doubted.addAll(FlushProof.doubts(data, sample).keySet());
             for (int i = 0; i < data.volumes().size(); i++) {
                 owners.put(data.volumes().get(i), data.node());
-                // the merged lists of several runs have lost their repeated names, and then no longer match
+                // merging the lists of several runs drops duplicate names, so names and volumes may no longer line up
                 if (data.disks().size() == data.volumes().size()) {
                     disks.put(data.volumes().get(i), data.disks().get(i));
                 }

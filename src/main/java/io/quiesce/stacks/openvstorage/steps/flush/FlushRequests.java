@@ -66,13 +66,13 @@ final class FlushRequests {
         return flush(context, FlushKind.FIRST, request, LeftoverNames.snapshot(context.runId()), idleVolumes(context));
     }
 
-    /** @param isIdle accepts the volumes that are flushed once this snapshot has arrived */
+    /** @param isIdle accepts the volumes that nothing writes to; only for these does the snapshot prove a flush */
     FlushAnswers flush(
             StepContext context, FlushKind kind, FlushRequest request, String snapshot, Predicate<String> isIdle) {
         FlushAnswers answers = ask(context, request, snapshot, isIdle);
         FlushProgress progress = records.of(context.runId()).progress();
         Map<String, String> owners = progress.lastOwners(answers.plan());
-        // the owners include those of templates, which count as in the backend and get no row
+        // the owners include templates, which must get no row; they are removed because they count as flushed
         Set<String> unseen = FlushPoll.findUnlisted(owners, answers.sample());
         unseen.removeAll(progress.inBackend());
         unseen.addAll(FlushPoll.findUnlisted(answers.plan().owners(), answers.sample()));
@@ -107,7 +107,8 @@ final class FlushRequests {
         Volumes volumes = new Volumes(context.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
         VolumeSample sample = PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
-            // where all nodes are asked, a stopped volume shows as one that nobody owns
+            // a single node must be asked about its planned volumes, or a stopped one would seem to have moved; when
+            // all nodes are asked, it shows up as having no owner
             List<String> expected = plan.ofOneServer() ? PlannedFlush.expectedOn(plan, target) : List.of();
             Reading<VolumeReport> reading = request.ask(volumes.expecting(expected), target, pools, snapshot);
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
@@ -124,7 +125,10 @@ final class FlushRequests {
                 silent);
     }
 
-    /** A volume is dropped only while no node claims it. One that has failed over is flushed like any other. */
+    /**
+     * Drops the volumes of nodes that are down and need not be waited for. A volume that has failed over to another
+     * node stays, and is flushed like any other.
+     */
     private VolumeSample withoutAbsentVolumes(
             StepContext context, ShutdownPlan plan, VolumeSample sample, RunParticipants run) {
         Map<String, String> owners = records.of(context.runId()).progress().lastOwners(plan);

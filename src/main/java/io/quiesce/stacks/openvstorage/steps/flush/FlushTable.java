@@ -42,7 +42,10 @@ final class FlushTable {
         this.before = before.stream().collect(Collectors.toMap(ResultRow::key, row -> row));
     }
 
-    /** A volume keeps the time at which its snapshot was first seen in the backend, also if its node goes silent. */
+    /**
+     * Returns the table updated with this poll. A volume keeps the time at which its snapshot was first seen in the
+     * backend, also if its node goes silent.
+     */
     ResultTable after(FlushPoll poll, Instant now) {
         Map<String, ResultRow> rows = new HashMap<>(before);
         rows.values().removeIf(row -> !row.ok() || !poll.isCovered().test(row.key()));

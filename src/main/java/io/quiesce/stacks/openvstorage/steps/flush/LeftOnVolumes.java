@@ -86,7 +86,10 @@ public final class LeftOnVolumes {
         left.addAll(doubts);
     }
 
-    /** A run with a shutdown record is no restart. */
+    /**
+     * Removes the snapshots with which a restart verifies a flush. Skips runs with a shutdown record: they are not
+     * restarts.
+     */
     private void removeSnapshotsOfRestart(StepContext context, List<String> left) {
         String runId = context.runId();
         if (flushAfterRestart.mayHaveSnapshots(runId) && records.of(runId).equals(ShutdownRecord.EMPTY)) {

@@ -32,7 +32,7 @@ public final class PlannedFlush {
 
     /**
      * Sends the request. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
-     * single-server plan, the sample holds only the volumes that this server owns.
+     * single-node plan, the sample holds only the volumes that this node owns.
      */
     public static VolumeSample over(
             ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> request) {
@@ -47,7 +47,10 @@ public final class PlannedFlush {
                 : Flush.sample(readings);
     }
 
-    /** A server that hangs, or has stopped a volume, no longer reports that volume as its own. */
+    /**
+     * Whether a planned volume still belongs to the node, although the node does not report it as its own. That happens
+     * if the node hangs or has stopped the volume.
+     */
     private static boolean isStillOwn(ShutdownPlan plan, Volume volume) {
         return volume.state() != VolumeState.UNOWNED
                 && (isPlanned(plan, volume)
@@ -61,7 +64,10 @@ public final class PlannedFlush {
                         pool.vpool().equals(volume.vpool()) && pool.volumes().contains(volume.id()));
     }
 
-    /** Returns the ids of the volumes that the node may have stopped since the plan, which must not pass for moved. */
+    /**
+     * Returns the ids of the node's planned volumes and of those that were stuck. The node is asked about each of them,
+     * so that a stopped volume is not mistaken for one that has moved.
+     */
     static List<String> expectedOn(ShutdownPlan plan, Target target) {
         Stream<String> planned = plan.pools().stream()
                 .filter(pool -> pool.node().equals(target.node()))
@@ -159,7 +165,10 @@ public final class PlannedFlush {
         return DrainRow.ofDisk(volume, node, state, plan.disks().getOrDefault(volume, ""), bytes);
     }
 
-    /** Returns all that people left out. Adds the volumes of skipped silent nodes, to avoid a second question. */
+    /**
+     * Returns the nodes, vPools and volumes that people have left out. Includes the volumes of silent nodes that were
+     * skipped, so that nobody is asked about them again.
+     */
     public static Set<String> leftOut(ShutdownPlan plan, VolumeSample sample, Collection<String> byPeople) {
         Set<String> all = new TreeSet<>(byPeople);
         all.addAll(plan.leftOut());

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Flushes once more, within the rounds of a step that is about to take nodes down. */
+/** Repeats the flush just before nodes go down. The step that takes them down calls it once in each poll. */
 @Component
 public final class SecondFlush {
 
@@ -73,7 +73,7 @@ public final class SecondFlush {
         results.record(context, FlushKind.SECOND, poll);
     }
 
-    /** Returns why snapshots may be left; empty if none is. */
+    /** Deletes the run's snapshots. Returns a failure if any may be left. */
     public Optional<Failure> deleteSnapshots(StepContext context, String step, ShutdownPlan plan, Set<String> excused) {
         if (!records.of(context.runId()).flushed()) {
             return Optional.empty();

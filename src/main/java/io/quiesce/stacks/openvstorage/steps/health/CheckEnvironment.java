@@ -56,7 +56,7 @@ public final class CheckEnvironment implements Step {
     public Outcome run(StepContext context) {
         Cluster cluster = context.cluster();
         List<CheckResult> found = new ArrayList<>();
-        // first, because the restart that it offers also repairs services
+        // report stopped guests first, because the restart that is offered for them also repairs services
         List<MachineToStart> stopped = stoppedByRuns(cluster);
         if (!stopped.isEmpty()) {
             VirtualMachines guests = new VirtualMachines(context.runner());
@@ -77,7 +77,10 @@ public final class CheckEnvironment implements Step {
         return Outcome.done();
     }
 
-    /** The record also has the guests of an earlier release, and those that went off long after the request. */
+    /**
+     * Returns the guests that runs have stopped. The open changes lack those that an earlier release stopped, and those
+     * that shut down long after the request, so the shutdown record is read too.
+     */
     private List<MachineToStart> stoppedByRuns(Cluster cluster) {
         List<MachineToStart> recorded = lastShutdown
                 .of(cluster.name())

@@ -39,7 +39,10 @@ final class ClusterExaminer {
         this.writes = writes;
     }
 
-    /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
+    /**
+     * Probes the nodes. Returns empty if it has only taken the first sample of the queues. The caller must then call
+     * again, because only a second sample shows whether they grow.
+     */
     Optional<ClusterAnswers> probeNodes(Cluster cluster, StepContext context) {
         String runId = context.runId();
         if (healthRecords.of(runId).since().isEmpty()) {
@@ -48,7 +51,8 @@ final class ClusterExaminer {
         healthRecords.change(runId, record -> record.begunAt(context.now()));
         HealthRecord earlier = healthRecords.of(runId);
         if (earlier.queues().isEmpty()) {
-            // the masters usually run the brokers, so the other nodes are visited only once
+            // take the first sample only on the masters, which usually run the brokers, to save probing the others
+            // twice
             List<String> masters =
                     cluster.nodes(OpenVStorage.MASTER).stream().map(Node::name).toList();
             Optional<QueueSample> first = probe(cluster, Target.listOf(cluster.name(), masters), context)
@@ -74,7 +78,7 @@ final class ClusterExaminer {
                 cluster, context.fanOut().over(nodes, target -> examiner.probe(target, cluster.vpools())));
     }
 
-    /** The current sample of the queues becomes the second one. */
+    /** Returns the answers with {@code first} as the first sample of the queues, and the current one as the second. */
     private static ClusterAnswers withFirstSample(ClusterAnswers current, QueueSample first, Duration apart) {
         Map<Target, NodeAnswers> nodes = new TreeMap<>();
         current.nodes().forEach((target, node) -> {

@@ -56,7 +56,7 @@ public final class LookAtServices implements Step {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-    /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
+    /** Polls can be rare after an hour: the run has long since asked a person, who may not answer for days. */
     private static final Duration MAX_AFTER_AN_HOUR = Duration.ofMinutes(5);
 
     private final ClusterExaminer examiner;

@@ -85,7 +85,10 @@ final class OpenVStorageSnapshots implements StackSnapshots {
                 .toList();
     }
 
-    /** A restart announces that it leaves a node off. That does not cover the guests of such a node once it is on. */
+    /**
+     * Tells the final check which losses are intended: nodes that a restart leaves off, and problems that a person has
+     * accepted. If such a node is on after all, its stopped guests are not excused.
+     */
     @Override
     public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
         Set<String> leftOff = findings.stream()

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Selects commands from the transcript for a bug report: the repairs, and the last look at the problems. */
+/** Selects commands from the transcript for a bug report: the repairs, and the probes of the last health check. */
 @Component
 final class ReportedCommands {
 
@@ -48,7 +48,7 @@ final class ReportedCommands {
                 nodes);
     }
 
-    /** Prefers repairs to looks if there are too many. Keeps only the latest of a command repeated on one node. */
+    /** Prefers repairs to probes if there are too many. Keeps only the latest of a command repeated on one node. */
     static List<BugReportCommand> select(
             Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
         Set<List<String>> distinctLines = new HashSet<>();

@@ -7,7 +7,10 @@ import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 
-/** What follows a health check, which depends on where a runbook calls it. The question tells it with each answer. */
+/**
+ * What the run does after a health check, which depends on the runbook and the place of the check in it. The form shows
+ * these sentences, so that the operator knows what each answer leads to.
+ */
 enum Sequel {
     END("The run then ends, and changes nothing more.", "The run ends as it does after Accept."),
     GUESTS(

@@ -50,7 +50,10 @@ record ServicesView(
                 sequel.afterAbandon);
     }
 
-    /** What a vPool needs comes before it, and what needs a vPool after it. Services that no vPool needs come last. */
+    /**
+     * Sorts causes before effects: the layers below a vPool, then the vPool, then its volumes. Services that no vPool
+     * needs come last.
+     */
     private static int rank(Problem problem) {
         return switch (problem.subject().kind()) {
             case NODE, CLOCK, ROOT_DISK, DISK -> 0;

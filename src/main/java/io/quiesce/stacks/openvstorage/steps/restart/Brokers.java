@@ -33,7 +33,7 @@ final class Brokers {
     }
 
     /**
-     * Whether any of these masters is configured to use a RabbitMQ on other machines. The configuration cannot be read
+     * Whether any of these masters is configured to use a RabbitMQ on other hosts. The configuration cannot be read
      * until Arakoon has a master.
      */
     boolean areElsewhere(List<Broker> brokers, StepContext context) {

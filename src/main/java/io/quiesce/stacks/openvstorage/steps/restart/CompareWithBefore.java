@@ -32,7 +32,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Also probes the nodes that are in the shutdown record but not in the plan. */
+/**
+ * Compares the cluster with its state before the shutdown. Also probes the nodes that are in the shutdown record but
+ * not in the plan.
+ */
 @Described(
         name = "Compare with before",
         text = "Checks every node of the approved plan once more and compares what runs with what "
@@ -86,13 +89,13 @@ final class CompareWithBefore implements Step {
         differences.addAll(lostLogs.find(context, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         boolean hasRecord = !record.services().isEmpty();
-        // a run that has accepted open issues already ends with them, and need not ask twice
+        // without a record, skip this if a person has accepted open issues: they would be asked about them twice
         if (hasRecord
                 || decisions
                         .latest(context.runId(), decision -> decision.is("accept"))
                         .isEmpty()) {
             NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
-            // without a record every node that answers would be new, but a silent one is still missing
+            // without a record, report only what is missing, because every node that answers would count as new
             Comparison.of(before(plan, record), now.facts(), now.machines()).stream()
                     .filter(difference -> hasRecord || !difference.isMore())
                     .forEach(differences::add);
@@ -115,7 +118,7 @@ final class CompareWithBefore implements Step {
                 Set.copyOf(plan.known()));
     }
 
-    /** A node that is not in the inventory any more cannot be looked at. */
+    /** Returns the nodes of the plan and of the record. Omits those that have been removed from the inventory. */
     private static List<Target> targets(Cluster cluster, RestartPlan plan, ShutdownRecord record) {
         Set<String> names = new TreeSet<>(record.services().keySet());
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
@@ -144,7 +147,7 @@ final class CompareWithBefore implements Step {
                 Map.of("differs", !view.rows().isEmpty(), "comparison", view.headline()), Map.of("differences", view));
     }
 
-    /** A run that still has this difference reaches its end only after a person has accepted it. */
+    /** Marks the difference as intended for the final check, which the run reaches only if a person accepts it. */
     private static FinalCheck.Compared asReviewed(Difference difference) {
         boolean isGuest = !difference.guest().isEmpty();
         return FinalCheck.Compared.withoutWarning(

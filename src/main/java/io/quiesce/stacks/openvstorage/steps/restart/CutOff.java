@@ -4,7 +4,7 @@ import io.quiesce.remote.power.PowerState;
 import io.quiesce.steps.support.Sighting;
 import java.util.Optional;
 
-/** Whether the power of a silent node may be cut, as far as the node and its own power control tell. Pure. */
+/** Whether the power of a silent node may be cut, judged from the probe of the node and from its BMC. Pure. */
 sealed interface CutOff {
 
     record MayBeCut() implements CutOff {}
@@ -18,7 +18,7 @@ sealed interface CutOff {
     /** Only a person can cut the power. */
     record OnlyByHand(String why) implements CutOff {}
 
-    /** @param power what the node's power control reports; empty if the node has no control that can cut it off */
+    /** @param power what the node's BMC reports; empty if the node has no BMC that can cut its power */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
             return new OnlyByHand("it has no BMC that can cut its power, so do that manually");

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
  * Cutting the power allows a silent node to be switched on again. The decision covers only the nodes that were silent
  * when it was made.
  *
- * <p>The controller must be proved to be the node's own. A wrong controller would cut off a machine in service.
+ * <p>The BMC must be verified as the node's own. A wrong BMC would cut the power of a host that is in service.
  */
 @Described(
         name = "Force off nodes",

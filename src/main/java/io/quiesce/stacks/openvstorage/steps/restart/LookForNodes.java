@@ -113,7 +113,7 @@ final class LookForNodes implements Step {
                 Map.of("nodes", view));
     }
 
-    /** An extra node only has to answer. */
+    /** Probes masters and backend nodes. An extra node needs no probe, because it is ready once it answers. */
     private static Map<Target, Reading<NodeBasics>> probe(List<Target> up, String group, StepContext context) {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         return up.isEmpty() || group.equals("extras")

@@ -36,7 +36,7 @@ final class LostLogs {
         this.changes = changes;
     }
 
-    /** Also keeps them as open changes. */
+    /** Returns a difference for each lost log, and records the loss as an open change. */
     List<Difference> find(StepContext context, RestartPlan plan) {
         Optional<SurveyedShutdown> before = Optional.of(plan.shutdown())
                 .filter(run -> !run.isEmpty())

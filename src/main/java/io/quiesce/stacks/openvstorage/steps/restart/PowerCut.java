@@ -43,7 +43,7 @@ final class PowerCut {
         List<Target> toCut = candidates(silent, power, powered, context);
         powered.byHand().putAll(controllers.notToCut(toCut, context.runner()));
         toCut.removeAll(powered.byHand().keySet());
-        // checking the controllers takes time, so spare any node that has come up meanwhile
+        // checking the BMCs takes time, so spare any node that has come up meanwhile
         toCut.retainAll(presenceProbe.silentNodes(toCut, context.runner()).keySet());
         if (!toCut.isEmpty()) {
             context.fanOut()

@@ -62,7 +62,7 @@ final class RestartWording {
                 + (before.isBrokenOffEarly() ? ", which was interrupted" : "");
     }
 
-    /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
+    /** @param isShort whether to omit the nodes that are already on, as most are after a single-node stop */
     private static List<PlanRow> steps(
             Cluster cluster, RestartPlan plan, Map<String, PresenceBeforeRestart> states, boolean isShort) {
         NumberedRows table = new NumberedRows();

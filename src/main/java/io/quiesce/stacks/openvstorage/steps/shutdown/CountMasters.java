@@ -14,7 +14,7 @@ import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** Counts live just before the server is powered off, instead of relying on the survey. */
+/** Checks the Arakoon quorum just before the node is powered off. The pre-flight checks may be out of date by then. */
 @Described(
         name = "Count masters",
         keywords = {"quorum", "Arakoon"},
@@ -45,7 +45,7 @@ final class CountMasters implements Step {
         return Outcome.done(Map.of("quorumStays", true));
     }
 
-    /** Notes why the server was not stopped. Returns the reason, shortened to fit a process variable. */
+    /** Notes why the node was not stopped. Returns the reason, shortened to fit a process variable. */
     static String noteKeptOnline(StepContext context, String server, String why) {
         context.note(server + " was not stopped: " + why);
         return Excerpt.of(why, MAX_REASON);

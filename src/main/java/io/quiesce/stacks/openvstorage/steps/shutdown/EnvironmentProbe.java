@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Looks at every node of a cluster at the same time and changes nothing. */
+/** Probes all nodes of a cluster in parallel, and changes nothing. */
 @Component
 final class EnvironmentProbe {
 
@@ -94,7 +94,7 @@ final class EnvironmentProbe {
         return readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools));
     }
 
-    /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
+    /** Only its BMC proves that a silent node is off. A closed SSH port may also mean that the host hangs. */
     private Set<Target> provedOff(Map<Target, SurveyReadings> visits, StepContext context) {
         Set<Target> silent = visits.entrySet().stream()
                 .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
@@ -114,7 +114,7 @@ final class EnvironmentProbe {
         Reading<NodeBasics> node =
                 new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
         if (!(node instanceof Reading.Read<NodeBasics> read)) {
-            // these probes need no facts, so one plan can name all that is unreadable
+            // still run the probes that need no facts, so that one plan reports all unreadable output at once
             Set<Role> roles = NodeReadings.isUnreadable(node)
                     ? cluster.node(target.node()).orElseThrow().roles()
                     : Set.of();

@@ -9,7 +9,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.springframework.stereotype.Component;
 
-/** Must run before the first node is powered off. */
+/** Saves the roles, services and known problems for the restart. Must run before the first node is powered off. */
 @Described(
         name = "Save shutdown record",
         text = "Records what ran where, from the approved plan, for the restart. It sends no command.",

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Asks the hosts anew what the plan has asked: whether the other nodes can do without a server. */
+/** Checks again, just before a disruption, whether the other nodes can do without one node. */
 @Component
 public final class LiveObstacles {
 
@@ -59,7 +59,7 @@ public final class LiveObstacles {
         QuorumVerdict quorum = MasterCount.without(server, survey);
         if (!(plans.requireApprovedOfAnyType(context.runId(), SurveyedShutdown.class)
                 instanceof SurveyedShutdown surveyed)) {
-            // a plan of another kind could not have shown these warnings
+            // keep only what blocks: a plan of another kind has no such warnings, so nobody could have accepted them
             return Obstacles.of(survey, server, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                     .toList();

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts the healthy masters of every Arakoon cluster, and checks whether enough remain without one server. */
+/** Counts the healthy masters of every Arakoon cluster, and checks whether enough remain without one node. */
 final class MasterCount {
 
     private MasterCount() {}
 
-    /** Decides from the readings of a fresh survey. */
+    /** Decides from readings that have just been taken. */
     static QuorumVerdict without(Target server, Survey survey) {
         return QuorumGuard.decide(
                 ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the debts at the end of a shutdown or a single-server stop. Pure.
+ * Computes the outstanding items at the end of a shutdown or a single-node stop. Pure.
  *
  * @param plan the approved plan
  * @param record the record of what the run found and did
@@ -54,7 +54,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
         return debts;
     }
 
-    /** A node may have made its snapshots before it stopped answering. */
+    /** These volumes may still have a snapshot, which their node made before it stopped answering. */
     private Stream<String> volumesOfSkippedNodes() {
         return plan.pools().stream()
                 .filter(pool -> notFlushed.contains(pool.node()))
@@ -113,7 +113,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                         its.stream()
                                 .map(key -> plan.disks().getOrDefault(key, key))
                                 .toList(),
-                        // a sum without some of its parts would be no upper bound
+                        // give no total if a size is unknown, because it would not be an upper bound
                         its.stream().allMatch(key -> bytes.getOrDefault(key, 0L) > 0)
                                 ? its.stream()
                                         .mapToLong(key -> bytes.getOrDefault(key, 0L))
@@ -142,7 +142,10 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 .distinct();
     }
 
-    /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */
+    /**
+     * Returns the planned nodes that are still on. If no roles are recorded, the run was abandoned before the power-off
+     * began, and its nodes do not count as outstanding.
+     */
     private List<String> nodesLeftOn() {
         return record.roles().isEmpty()
                 ? List.of()

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Gathers the stored facts of a run to compute its debts at the end. */
+/** Gathers the stored facts of a run to compute its outstanding items at the end. */
 @Component
 public final class OutstandingOfShutdown {
 
@@ -105,7 +105,10 @@ public final class OutstandingOfShutdown {
         return Stream.concat(debts.stream(), unverified.stream()).toList();
     }
 
-    /** Returns what go-on has passed over. Its nodes are off even if this run has powered off none. */
+    /**
+     * Returns the data that a shutdown on battery has skipped under the policy {@code go-on}. Its nodes were down
+     * already, so it counts even if this run has powered off no node.
+     */
     private List<UnflushedWrites> unverified(String runId, ShutdownPlan plan) {
         return UnflushedWrites.byNode(
                 records.of(runId)
@@ -114,7 +117,10 @@ public final class OutstandingOfShutdown {
                 plan.disks());
     }
 
-    /** A node that was told to reboot counts until it is back, and can upload its data again. */
+    /**
+     * Whether the run has asked a node to power off or reboot. A reboot counts only until the node is back and can
+     * upload its data again.
+     */
     private boolean isAnyNodeOff(String runId) {
         return !transcript.powerOffRequests(runId).isEmpty()
                 || reboots.of(List.of(runId)).stream()

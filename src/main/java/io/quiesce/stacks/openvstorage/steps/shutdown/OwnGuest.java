@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Notices when Quiesce runs in a guest that a plan would stop. */
+/** Detects that Quiesce runs in a guest that a plan would stop. */
 @Component
 final class OwnGuest {
 
@@ -24,7 +24,10 @@ final class OwnGuest {
         this.battery = battery;
     }
 
-    /** Returns the findings with one more if the plan has that guest. It blocks the plan, except with go-on. */
+    /**
+     * Adds a finding if the plan would stop the guest in which Quiesce runs. The finding blocks the plan. On battery
+     * under the policy {@code go-on}, it is only a warning.
+     */
     List<Finding> addTo(List<Finding> findings, String runId, Survey survey, ShutdownPlan plan) {
         Stream<Finding> own = plan.machines().stream()
                 .map(MachineToStop::node)

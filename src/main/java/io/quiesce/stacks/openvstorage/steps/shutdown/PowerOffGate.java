@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Prevents any step from powering off Open vStorage nodes while the run still has debts. */
+/** Prevents any step from powering off Open vStorage nodes until the {@link PowerOffPreconditions} are met. */
 @Component
 public final class PowerOffGate {
 
@@ -37,10 +37,13 @@ public final class PowerOffGate {
         this.participants = participants;
     }
 
-    /** @param isOnItsWay whether the debt may clear by waiting */
+    /** @param isOnItsWay whether waiting may be enough to meet the precondition */
     record UnmetPrecondition(Failure failure, boolean isOnItsWay) {}
 
-    /** Returns the first debt; empty if the nodes may be powered off. */
+    /**
+     * Returns the first unmet precondition; empty if the nodes may be powered off. If it finds a running guest or a
+     * failover after the flush, it also records that a second flush is due.
+     */
     Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
         String runId = context.runId();
         PowerOffPreconditions before = preconditions(runId, plan);

@@ -127,7 +127,10 @@ final class PowerOffNodes implements Step {
         return refusal.orElseGet(() -> powerOff(context, machineIds));
     }
 
-    /** A node that was left out on battery after the plan is excused only while it is silent. */
+    /**
+     * Fails if guests run on a node that was left out on battery after the plan was made. Such a node is ignored only
+     * while it does not answer.
+     */
     private Optional<Outcome> guestsOfLostNodes(StepContext context, ShutdownPlan plan, Set<String> going) {
         Set<String> leftOut = participants.in(context.runId()).leftOut();
         Map<Target, String> writers = new TreeMap<>();
@@ -138,7 +141,10 @@ final class PowerOffNodes implements Step {
                 .map(failure -> Outcome.failed(failure.withObjects(List.copyOf(going))));
     }
 
-    /** To leave a node on excuses its own volumes, but not what its guests still write to those of other nodes. */
+    /**
+     * Fails if a guest on a node that stays on uses a volume of a node that goes off. The decision to leave a node on
+     * covers only that node's own volumes.
+     */
     private Optional<Outcome> usedByGuestThatStays(StepContext context, Set<Target> going) {
         SurveyedShutdown approved = context.approvedPlan(SurveyedShutdown.class);
         Set<String> staying = participants.in(context.runId()).absentFor(Absence.SKIPPED_AT_POWER_OFF);

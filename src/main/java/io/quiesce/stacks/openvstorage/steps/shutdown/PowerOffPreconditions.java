@@ -29,8 +29,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the debts that forbid a power-off: promises of the approved plan that are neither fulfilled nor knowingly left
- * out. The result does not depend on which diagram or request led to the power-off. Pure.
+ * Decides whether nodes may be powered off. Their volumes must be flushed, the run's snapshots deleted, the guests
+ * stopped and the earlier nodes down, except for what people have knowingly left out. The result does not depend on
+ * which diagram or request led to the power-off. Pure.
  *
  * @param plan the approved plan
  * @param record the progress of the run
@@ -51,7 +52,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         return new PowerOffPreconditions(plan, record, leftOut);
     }
 
-    /** Returns the first debt; empty if the nodes may be powered off. */
+    /** Returns the first unmet precondition; empty if the nodes may be powered off. */
     Optional<Failure> first(BeforePowerOff seen) {
         return unfinishedFlush(seen)
                 .or(() -> undeletedSnapshots(seen))
@@ -61,7 +62,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 .or(() -> earlierNodesStillUp(seen.earlier()));
     }
 
-    /** Whether the first debt is a snapshot on its way to the backend. That debt clears by itself within minutes. */
+    /** Whether the first obstacle is a snapshot that is still uploading. That clears by itself within minutes. */
     boolean isOnItsWay(BeforePowerOff seen) {
         Optional<Failure> arriving = arrivingSnapshots(seen);
         return arriving.isPresent() && first(seen).equals(arriving);
@@ -116,7 +117,10 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 .toList();
     }
 
-    /** Once a master is off, silence must not halt the shutdown: some Arakoon clusters span only a few masters. */
+    /**
+     * Fails if a snapshot of this run may be left. The check is skipped once a master is off: an Arakoon cluster with
+     * few members may then be down, and the missing answers must not halt the shutdown.
+     */
     private Optional<Failure> undeletedSnapshots(BeforePowerOff seen) {
         if (seen.volumes().isEmpty() || mastersOff() > 0) {
             return Optional.empty();
@@ -160,7 +164,10 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
     }
 
-    /** A single server can wait, so no skip excuses the guests that are seen running there. */
+    /**
+     * Returns the running guests that prevent a power-off. A whole shutdown ignores those on skipped nodes. The stop of
+     * a single node is never urgent, so it ignores none.
+     */
     RunningGuests unexcused(RunningGuests guests) {
         Map<Target, List<VirtualMachine>> running = new TreeMap<>(guests.running());
         running.keySet().removeIf(target -> !plan.ofOneServer() && leftOut.contains(target.node()));

@@ -53,7 +53,7 @@ final class PowerOffProbe {
         List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
         Optional<VolumeSample> volumes =
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
-        // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
+        // reading the volumes may take minutes, so list the guests afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
         List<Target> earlier =
                 SkippedHosts.without(participants.in(runId).absentFor(Absence.KEPT_ON), debts.nodesBefore(going));

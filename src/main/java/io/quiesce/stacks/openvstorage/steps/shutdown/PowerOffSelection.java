@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects the nodes of a plan to power off: all extras, all backends, or one master by its position. A single-server
- * plan always selects its server, because others can overwrite the variable that names the group. Pure.
+ * Selects the nodes of a plan to power off: all extras, all backends, or one master by its position. A single-node plan
+ * always selects its node, because others can overwrite the variable that names the group. Pure.
  */
 @Described.Part(
         inputs = {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Words the debts that {@link PowerOffPreconditions} finds. */
+/** The failure messages of {@link PowerOffPreconditions}. */
 final class PowerOffSentences {
 
     static final String THESE_STAY_ON =

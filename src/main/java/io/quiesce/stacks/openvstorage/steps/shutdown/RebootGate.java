@@ -89,7 +89,10 @@ public final class RebootGate {
                 .or(() -> earlyFlush(context.runId()));
     }
 
-    /** A shutdown may be urgent, so it goes on when a person skips a whole node. A reboot can wait. */
+    /**
+     * Refuses the reboot if a person has skipped the node when its guests were stopped or its volumes flushed. A
+     * shutdown accepts such a skip because it may be urgent, but a reboot can wait.
+     */
     private Optional<Failure> skippedDrain(String runId, String node) {
         String text = "%s was skipped when its %s. Skip this step too, and start a new run for the node.";
         RunParticipants run = participants.in(runId);
@@ -101,7 +104,10 @@ public final class RebootGate {
                 : Optional.empty();
     }
 
-    /** The deployment rules order the steps before a power-off, but know nothing of a stack at the shared reboot. */
+    /**
+     * Refuses the reboot if the flush ran before the guests had stopped. The deployment rules enforce that order for a
+     * power-off. They cannot for the reboot step, which all stacks share.
+     */
     private Optional<Failure> earlyFlush(String runId) {
         if (!FlushValidity.precedesGuestStop(
                 transcript.samples(runId, SampleFlush.DRAIN), transcript.samples(runId, GuestsOfPlan.DRAIN))) {

@@ -37,9 +37,9 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * Stops guests and flushes again just before nodes go: after a patch, which may start guests, after a writer was seen,
- * and after a question. A guest that a person has started is stopped only after a <i>Retry</i>. {@link PowerOffGate}
- * still has the last word.
+ * Stops guests and flushes again just before nodes go down. That is needed after a patch, which may start guests, after
+ * something was seen writing, and after the run has waited for a person. A guest that a person has started is stopped
+ * only after a <i>Retry</i>. {@link PowerOffGate} still checks the result.
  */
 @Component
 public final class SecondDrain {
@@ -88,7 +88,9 @@ public final class SecondDrain {
         this.participants = participants;
     }
 
-    /** Returns the outcome of the asking step while there is work to do; otherwise empty. */
+    /**
+     * Does one poll's work. Returns the outcome for the calling step, or empty if that step may go on to its checks.
+     */
     Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
         String runId = context.runId();
         boolean isPatched = reboots.of(List.of(runId)).stream().anyMatch(NodeReboot::patched);
@@ -185,7 +187,10 @@ public final class SecondDrain {
                     : asked;
         }
 
-        /** A guest on another node may still write, and then a flush would prove nothing. */
+        /**
+         * Before new snapshots are made on a single node, checks that no other node uses its volumes. A guest there
+         * might still write, and the flush would prove nothing.
+         */
         private Optional<Outcome> otherWriters() {
             if (records.of(context.runId()).flushed()) {
                 return Optional.empty();

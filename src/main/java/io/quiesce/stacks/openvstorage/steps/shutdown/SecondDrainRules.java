@@ -17,7 +17,10 @@ import java.util.TreeSet;
 record SecondDrainRules(
         boolean isFirstRound, boolean isPatched, Set<String> askedOff, String lastAnswer, Set<String> recovered) {
 
-    /** No probe runs while a question is open, so a guest may have started, written and stopped meanwhile. */
+    /**
+     * Whether a second flush is needed although no writer was seen: after a retry, or when a node has come back. No
+     * probe runs while a question is open, so a guest may have started, written and stopped meanwhile.
+     */
     boolean mayHaveMissedWrites() {
         return isFirstRound && askedOff.isEmpty() && (isRetry() || !recovered.isEmpty());
     }

@@ -37,7 +37,10 @@ final class ShutdownWording {
                 .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
     }
 
-    /** The rows have no roles and no counts of volumes, so that a series can merge those of its nodes. */
+    /**
+     * Builds the view of a reboot's plan. The rows have no roles and no counts of volumes, so that a series can merge
+     * those of its nodes.
+     */
     static PlanView ofReboot(Lease lease, SurveyedShutdown surveyed, RebootPlan reboot) {
         ShutdownPlan plan = surveyed.plan();
         String node = plan.server();
@@ -76,7 +79,7 @@ final class ShutdownWording {
         }
     }
 
-    /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
+    /** Says what happens to the backend nodes or, in a single-node plan, to all other nodes. */
     private static String fateOfOtherNodes(Lease lease, ShutdownPlan plan) {
         if (plan.ofOneServer()) {
             return "All other nodes stay on";

@@ -89,7 +89,10 @@ final class SurveyServerReboot implements PlanSurvey {
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    /** Only a fresh survey may close changes. */
+    /**
+     * Probes the nodes and closes the open changes that are undone. The closing is done here because it needs fresh
+     * readings, not those that a series shares between its plans.
+     */
     private Survey survey(StepContext context) {
         Survey survey = probe.survey(context.cluster(), context);
         changes.closeUndone(context, survey);

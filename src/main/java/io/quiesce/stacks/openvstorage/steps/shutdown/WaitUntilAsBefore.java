@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** A lagging log does not fail the health check, so the guests need not wait for it. The next node must. */
+/**
+ * Waits after a reboot until the transaction logs are in sync. The health check does not wait for them, so that guests
+ * can start early. But the next node must not go down while a log lags.
+ */
 @Described(
         name = "Wait until cluster is as before",
         keywords = {"DTL", "transaction log", "reboot"},
@@ -108,7 +111,10 @@ final class WaitUntilAsBefore implements Step {
         return Outcome.done(Map.of("asBefore", asBefore));
     }
 
-    /** If an earlier run for this node was broken off, this run's plan may already have found a log gone. */
+    /**
+     * Returns the volumes that should have a log. Includes those from recent interrupted runs for this node, because
+     * their logs may have been gone already when this run made its plan.
+     */
     private Set<String> hadLog(StepContext context, SurveyedShutdown own) {
         Set<String> volumes = new HashSet<>(own.withLog());
         records.recentRuns(own.plan().cluster(), context.now()).stream()

@@ -29,13 +29,16 @@ public final class ChangesInEffect {
     private static final String GUEST = "ovs-guest";
     private static final String LOG = "ovs-transaction-log";
 
-    /** The detail of a guest that was asked to shut down, and that nobody has seen off yet. */
+    /** Marks the open change of a guest that was asked to shut down, until a probe finds the guest off. */
     private static final String ASKED = "asked";
 
     /** A guest that still runs this long after the request has ignored it, or was started again. */
     private static final Duration SHUTS_DOWN_WITHIN = Duration.ofMinutes(2);
 
-    /** The framework's checkup restores a log within four hours. One that stays away much longer was turned off. */
+    /**
+     * The framework's checkup restores a log within four hours. A log that is missing much longer counts as turned off
+     * on purpose.
+     */
     private static final Duration RESTORED_WITHIN = Duration.ofDays(1);
 
     private static final Remedy RESTART = new Remedy(SurveyedRestart.RESTART, null);
@@ -48,14 +51,14 @@ public final class ChangesInEffect {
         this.flushed = flushed;
     }
 
-    /** Call it before the request is sent. */
+    /** Opens a change for each guest. Call it before the guests are asked to shut down. */
     public void askingToStop(StepContext context, List<MachineToStop> guests) {
         guests.forEach(guest -> changes.open(
                 context,
                 guest(guest.node(), guest.name(), "was asked to shut down").withDetail(ASKED)));
     }
 
-    /** Notes which of the guests that were asked have gone off. From now on, they are back as soon as they run. */
+    /** Records which of the guests have shut down. Their open changes then close as soon as they are seen running. */
     public void seenOff(StepContext context, Predicate<MachineToStart> isOff) {
         changes.of(context.lease().cluster()).stream()
                 .filter(change -> change.is(GUEST) && change.detail().equals(ASKED) && isOff.test(machine(change)))

@@ -21,7 +21,10 @@ import java.util.Set;
  */
 public record EarlyFlush(int number, Instant begunAt, Set<String> guests, Set<String> idle) {
 
-    /** Each flush adds a snapshot to every volume, so guests that stop one after the other share one. */
+    /**
+     * The minimum time between flushes when guests stop one after the other. Each flush adds a snapshot to every
+     * volume.
+     */
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
     public EarlyFlush {

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  *
  * @param owners the node that last answered as the owner
  * @param inBackend the volumes whose writes have all arrived
- * @param unverified the volumes that go-on passes over, each with its likely node or an empty text
+ * @param unverified the volumes that a shutdown on battery skips under the policy {@code go-on}, each with its likely
+ *     owner, or an empty string if that is unknown
  * @param early the latest flush while guests still ran
  */
 public record FlushProgress(
@@ -35,7 +36,7 @@ public record FlushProgress(
     }
 
     /**
-     * Takes over the owners' answers. What is known of the other volumes stays.
+     * Returns a copy updated with the sample. A volume that no owner has reported keeps its earlier state.
      *
      * @param isIdle accepts the volumes that nothing has written to since their snapshot
      */
@@ -65,13 +66,16 @@ public record FlushProgress(
         return new FlushProgress(nodes, arrived, unverified, early);
     }
 
-    /** Something may have written since the flush, but not on these nodes, which are down. */
+    /**
+     * Returns a copy for when something may have written since the flush. Only the volumes of the nodes that are
+     * {@code down} still count as flushed.
+     */
     public FlushProgress afterWrites(Set<String> down) {
         return new FlushProgress(owners, flushedOn(down), unverified, early);
     }
 
     public FlushProgress withUnverified(Map<String, String> volumes) {
-        // a node that crashes later must not change who is named
+        // keep the owner that was recorded first, even if another node has crashed since
         Map<String, String> all = new HashMap<>(volumes);
         all.putAll(unverified);
         all.keySet().removeAll(owners.keySet());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param since the start of the wait for problems to clear: when the check began, or a person last restarted it
  * @param queues the sample against which the growth of queues is measured; empty before the first sample
  * @param queuesAt when that sample was taken
- * @param problems the problems that the last look found
+ * @param problems the problems that the last check found
  * @param tried the repairs since that start, one entry per attempt
  * @param probed the places, as {@code node/vpool}, where probe files may remain
  */

@@ -12,7 +12,10 @@ public final class LeftoverNames {
         return Volumes.PREFIX + runMark(runId);
     }
 
-    /** Differs from {@link #snapshot}, so that it never passes for the proof of the flush. It is deleted with that one. */
+    /**
+     * Names a snapshot that is made while guests still run. The name differs from {@link #snapshot}, so that it is
+     * never taken as proof of the final flush. Both are deleted together.
+     */
     public static String earlySnapshot(String runId, int number) {
         return snapshot(runId) + ".early-" + number;
     }

@@ -28,7 +28,7 @@ public enum OpenVStorageFailureReason implements FailureReason {
     SNAPSHOTS_LEFT,
     /** A new snapshot has not reached the backend yet. */
     SNAPSHOT_IN_TRANSFER,
-    /** Arakoon would lose its quorum without the server. */
+    /** Arakoon would lose its quorum without the node. */
     QUORUM_AT_RISK,
     /** The cluster needs the node for a transaction log, for its backend or for RabbitMQ. */
     NODE_NEEDED,

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The progress of a restart in starting RabbitMQ.
  *
  * @param since when the phase began, a broker was last started, or a person last chose "retry"
- * @param due the repairs that the last look calls for
+ * @param due the repairs that the last check calls for
  * @param tried one entry per repair attempt; cleared by "retry" and by a forced boot
  * @param force the master that the form showed as the target of a forced boot; empty if there is no target
  */

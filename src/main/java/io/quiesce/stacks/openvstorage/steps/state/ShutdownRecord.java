@@ -65,7 +65,7 @@ public record ShutdownRecord(
         progress = progress == null ? FlushProgress.NONE : progress;
     }
 
-    /** Adds running machines. A machine that is already recorded keeps its first entry. */
+    /** Adds running guests. A guest that is already recorded keeps its first entry. */
     public ShutdownRecord withMachines(List<MachineToStop> running) {
         Map<String, MachineToStop> all = new TreeMap<>();
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
@@ -75,8 +75,8 @@ public record ShutdownRecord(
     }
 
     /**
-     * Adds the nodes and machines that an earlier, abandoned shutdown had already stopped. Adds a machine only if its
-     * node has a recorded role and this run found no machine of that name running.
+     * Adds the nodes and guests that an earlier, abandoned shutdown had already stopped. Adds a guest only if its node
+     * has a recorded role and this run found no guest of that name running.
      */
     ShutdownRecord withStoppedBefore(ShutdownRecord earlier) {
         ShutdownRecord all = withNodesOf(earlier, node -> true);
@@ -86,8 +86,8 @@ public record ShutdownRecord(
     }
 
     /**
-     * Drops an earlier machine if this record lists one of the same name on any node. A machine that has moved must not
-     * run twice.
+     * Drops an earlier guest if this record lists one of the same name on any node. A guest that has moved must not run
+     * twice.
      */
     private List<MachineToStop> notRunningElsewhere(List<MachineToStop> earlier) {
         return earlier.stream()
@@ -124,7 +124,7 @@ public record ShutdownRecord(
                 machines, allRoles, allServices, allKnown, flushed, leftOut, order, secondFlush, progress);
     }
 
-    /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
+    /** Adds the stops of a later run: a single node, or the guests of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
         later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
@@ -189,7 +189,7 @@ public record ShutdownRecord(
                 .toList();
     }
 
-    /** Whether a single server was stopped. Such a run records no roles, because the environment keeps running. */
+    /** Whether a single node was stopped. Such a run records no roles, because the environment keeps running. */
     boolean isOfOneServer() {
         return roles.isEmpty() && !stopped.isEmpty();
     }

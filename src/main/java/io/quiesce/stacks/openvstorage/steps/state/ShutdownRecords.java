@@ -27,7 +27,7 @@ public final class ShutdownRecords {
     /** How many records are read. A cluster has few shutdowns, and rejected ones record no roles. */
     private static final int MAX_READ = 50;
 
-    /** A machine or node that has been off for longer than this may be off on purpose. */
+    /** A guest or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
     private final RunMemos memos;
@@ -63,7 +63,7 @@ public final class ShutdownRecords {
     private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
         RunParticipants run = participants.in(runId);
         Set<String> exempt = run.exemptFrom(RunPart.FLUSH);
-        // the run of another stack must keep its empty record
+        // a run without a stored record, such as one of another stack, must still read as EMPTY
         if (stored.equals(ShutdownRecord.EMPTY)) {
             exempt.removeAll(run.leftOut());
         }
@@ -91,7 +91,10 @@ public final class ShutdownRecords {
                 .withProgress(record.progress().afterWrites(down)));
     }
 
-    /** Drops the record of a run whose guests run again, so that no restart undoes it and it hides no older one. */
+    /**
+     * Deletes the record of a run whose guests are running again, unless it has left snapshots or stopped nodes.
+     * Otherwise the next restart would use this record instead of an older one.
+     */
     public void guestsAreBack(String runId) {
         ShutdownRecord record = records.of(runId);
         if (!record.flushed() && record.stopped().isEmpty()) {
@@ -111,7 +114,10 @@ public final class ShutdownRecords {
                 .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, seen.shutDown(cluster)));
     }
 
-    /** If the power fails again during a restart, the second shutdown finds nodes off that belong to the first. */
+    /**
+     * Adds the nodes that are still off from an earlier shutdown. If the power fails again during a restart, the second
+     * shutdown finds those nodes off and does not record them.
+     */
     private static DatedShutdownRecord withUnfinishedRestart(
             DatedShutdownRecord last,
             List<DatedShutdownRecord> latestFirst,
@@ -191,7 +197,7 @@ public final class ShutdownRecords {
     }
 
     /**
-     * Merges the stops since the last shutdown or restart. These are single servers, and the virtual machines of runs
+     * Merges the stops since the last shutdown or restart. These are single nodes, and the virtual machines of runs
      * that were abandoned before any power-off. Includes the last shutdown if it was abandoned shortly before.
      */
     static Optional<DatedShutdownRecord> stoppedSince(List<DatedShutdownRecord> latestFirst, Instant broughtBack) {
@@ -217,7 +223,7 @@ public final class ShutdownRecords {
     }
 
     /**
-     * Returns the last run that got as far as powering off the environment. Adds the machines and nodes that abandoned
+     * Returns the last run that got as far as powering off the environment. Adds the guests and nodes that abandoned
      * runs had stopped shortly before.
      */
     static Optional<DatedShutdownRecord> lastShutdown(List<DatedShutdownRecord> latestFirst, Instant broughtBack) {

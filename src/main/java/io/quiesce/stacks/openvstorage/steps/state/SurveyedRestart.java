@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The result of the survey before a restart: the plan, and the findings to read before approving it. */
+/** The result of the pre-flight checks before a restart: the plan, and the findings to read before approving it. */
 public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
 
     public static final String RESTART = "open-vstorage-restart";
@@ -28,7 +28,10 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
         return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
     }
 
-    /** The record of a later shutdown gives the guests and the order of the masters. No further node may be switched on. */
+    /**
+     * Whether this plan undoes another shutdown than the earlier plan did, but switches on no additional node. The
+     * guests and the order of the masters may differ, because they come from the record of that shutdown.
+     */
     @Override
     public boolean onlyRestoresMoreThan(Surveyed earlier) {
         return earlier instanceof SurveyedRestart agreed

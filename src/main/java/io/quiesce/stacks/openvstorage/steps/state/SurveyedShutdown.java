@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the survey before a shutdown or a reboot, stored as the plan of the run.
+ * The result of the pre-flight checks before a shutdown or a reboot, stored as the plan of the run.
  *
  * @param findings the findings that a person should read before approving
  * @param services the units that ran on each node, for the restart
  * @param roles the role of each node that was up
  * @param known the problems that existed before the shutdown, see {@link Survey#problemKeys}
  * @param withLog the keys of the volumes that had a transaction log; empty in the plan of an earlier release
- * @param reboot null unless the plan's one server is rebooted instead of powered off
+ * @param reboot null unless the plan's one node is rebooted instead of powered off
  */
 public record SurveyedShutdown(
         ShutdownPlan plan,

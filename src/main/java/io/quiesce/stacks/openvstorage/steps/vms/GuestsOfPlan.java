@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class GuestsOfPlan {
 
-    /** The name under which the counts of running machines are stored. */
+    /** The name under which the counts of running guests are stored. */
     public static final String DRAIN = "virtual-machines";
 
     private final MayStop mayStop;
@@ -71,7 +71,10 @@ public final class GuestsOfPlan {
                 context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
     }
 
-    /** Sends the request to each of these running machines, unless they are on a single server that is needed. */
+    /**
+     * Sends the request to each of these guests, except the one in which Quiesce runs. In a plan for one node, first
+     * checks that the cluster can spare that node.
+     */
     Outcome stop(StepContext context, RunningGuests all, StopRequest request, String step, String whatSkipMeans) {
         RunningGuests machines =
                 all.without(guest -> guest.uuid().filter(engineHost::hasUuid).isPresent());
@@ -99,7 +102,10 @@ public final class GuestsOfPlan {
                         .withSilent(machines.silentNodes()));
     }
 
-    /** Returns the last problem. Only a missing answer is one: the samples reveal a refused or ignored request. */
+    /**
+     * Sends the request to the node's guests, and returns the last error. Only a missing answer counts as an error. If
+     * a request is refused or ignored, the later polls show that the guest still runs.
+     */
     private static Optional<String> stopOn(
             Target target, RunningGuests machines, VirtualMachines libvirt, StopRequest request) {
         Optional<String> problem = Optional.empty();

@@ -30,19 +30,22 @@ import java.util.stream.Collectors;
 
 /**
  * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
- * the machines of one node in sequence. A machine that has moved and is active on another node is left alone. That
- * machine is still defined on its old node, and must never run twice. For the same reason no machine is started
- * while a node cannot be read, unless its BMC says that it is off.
+ * the guests of one node in sequence. A guest that has moved and is active on another node is left alone. That guest is
+ * still defined on its old node, and must never run twice. For the same reason no guest is started while a node cannot
+ * be read, unless its BMC says that it is off.
  *
- * @param byNode the names of the machines, by the node that they ran on
- * @param nodes all nodes of the plan, since a machine may have moved to any of them
+ * @param byNode the names of the guests, by the node that they ran on
+ * @param nodes all nodes of the plan, since a guest may have moved to any of them
  */
 record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
-    /** The consequence of skipping the machines that do not run. */
+    /** The consequence of skipping the guests that do not run. */
     static final String SKIPPING = "These virtual machines stay as they are; the run continues without them.";
 
-    /** After a reboot these are the machines that the run itself found running, which may be more than planned. */
+    /**
+     * Returns the guests of the approved restart plan. After a reboot, returns those that the run found running, which
+     * may be more than planned, and those that an earlier run left off.
+     */
     static GuestsToRestart of(StepContext context, ShutdownRecords records) {
         SurveyedShutdown surveyed = SurveyedShutdown.ofReboot(context).orElse(null);
         if (surveyed == null) {
@@ -74,10 +77,10 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /**
-     * Starts each machine that does not run. Returns the problems by node.
+     * Starts each guest that does not run. Returns the problems by node.
      *
      * @param sight finds out the state of the nodes that cannot be read
-     * @param holdBack gets the machines that are off, and returns those that must stay off, each with the reason
+     * @param holdBack gets the guests that are off, and returns those that must stay off, each with the reason
      */
     Map<Target, String> start(
             VirtualMachines libvirt,
@@ -109,7 +112,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         return onEachNode(listings, fanOut, expected -> start(libvirt, expected, unread, held));
     }
 
-    /** Checks that each machine runs. Returns the problems by node. */
+    /** Checks that each guest runs. Returns the problems by node. */
     Map<Target, String> notRunning(Map<Target, Reading<MachineListing>> listings, FanOut fanOut) {
         return onEachNode(listings, fanOut, GuestsToRestart::notRunning);
     }
@@ -119,10 +122,10 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /**
-     * The machines that should run on one node.
+     * The guests that should run on one node.
      *
-     * @param names their names, without the machines that have moved
-     * @param now all machines of the node by name
+     * @param names their names, without the guests that have moved
+     * @param now all guests of the node by name
      */
     private record ExpectedMachines(Target node, List<String> names, Map<String, VirtualMachine> now) {}
 

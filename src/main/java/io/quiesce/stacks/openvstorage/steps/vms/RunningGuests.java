@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /**
  * The current virtual machines of a plan's nodes.
  *
- * @param running the machines that are not stopped, by node
+ * @param running the guests that are not stopped, by node
  * @param failed the failed reading of each node that could not be read
  */
 public record RunningGuests(
@@ -54,7 +54,7 @@ public record RunningGuests(
         return new RunningGuests(running, failed);
     }
 
-    /** Every node of the plan may run virtual machines. */
+    /** Returns the nodes of the plan that may run guests, including those that had none when the plan was made. */
     static List<Target> nodes(ShutdownPlan plan, Predicate<String> leftOut) {
         TreeSet<String> names = new TreeSet<>();
         plan.extras().stream().map(NodeToPowerOff::node).forEach(names::add);
@@ -64,7 +64,7 @@ public record RunningGuests(
         return Target.listOf(plan.cluster(), names);
     }
 
-    /** Returns the machines that a decision covers, see {@link DrainRow#key}. */
+    /** Returns the guests that a decision covers, see {@link DrainRow#key}. */
     RunningGuests only(Set<String> keys) {
         Map<Target, List<VirtualMachine>> named = new TreeMap<>(running);
         named.replaceAll((target, onNode) -> onNode.stream()
@@ -80,7 +80,7 @@ public record RunningGuests(
         return new RunningGuests(others, failed);
     }
 
-    /** Whether the guest is not among the running ones, although no reading of its node has failed. */
+    /** Whether the guest is not running; false if its node could not be read. */
     boolean isOff(MachineToStart guest) {
         return failed.keySet().stream().noneMatch(target -> target.node().equals(guest.node()))
                 && asPlanned().stream()
@@ -118,7 +118,7 @@ public record RunningGuests(
         return reasons;
     }
 
-    /** Returns the drain rows. For an unreadable node, lists the machines that ran there when the plan was made. */
+    /** Returns the drain rows. For an unreadable node, lists the guests that ran there when the plan was made. */
     List<DrainRow> rows(ShutdownPlan plan) {
         List<DrainRow> rows = new ArrayList<>();
         running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(row(target, machine))));

@@ -56,7 +56,7 @@ final class StartVirtualMachines implements Step {
         }
         Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING);
         if (vpools.hasFoundFault()) {
-            // the next step may never come, and only the guests that are off should stay listed
+            // close the open changes of the started guests now, because the run may be abandoned before the next step
             changes.closeStartedGuests(context, machines.listings(libvirt, context.fanOut()));
             return Outcome.failed(failure);
         }

@@ -65,7 +65,7 @@ final class VPoolGuard {
         return hasFoundFault;
     }
 
-    /** Makes the next round write again. Otherwise the nodes would replay the results of this one. */
+    /** Makes the next attempt repeat the test writes that passed. Otherwise it would get their stored results. */
     void forgetPassedTests() {
         passed.forEach(test -> new VPoolProbe(context.runner()).forget(test.getKey(), test.getValue()));
     }
@@ -107,7 +107,7 @@ final class VPoolGuard {
                 .findFirst();
     }
 
-    /** A source that is no path, such as a volume of the Edge protocol, does not name its vPool. */
+    /** A disk that is not a path, such as an Edge volume, does not name its vPool, and so may be on any of them. */
     private static boolean mayLieOn(String disk, VPool vpool) {
         return !disk.startsWith("/")
                 || StringUtils.cleanPath(disk.replaceAll("/+", "/")).startsWith(vpool.mount() + "/");

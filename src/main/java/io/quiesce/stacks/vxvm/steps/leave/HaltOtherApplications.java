@@ -38,7 +38,8 @@ final class HaltOtherApplications implements Step {
     public Outcome run(StepContext context) {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        // marked first, so that what is halted before a skip is also halted again after a patch
+        // mark the node as drained first: even if this step is skipped halfway, the applications that it has stopped
+        // must be stopped again after a patch
         values.setDrained(context.runId(), List.of(plan.target()), true);
         return round.haltApplications(plan).orElseGet(round::done);
     }

@@ -37,8 +37,9 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * The request is one act, which the node starts once per attempt, even if the connection or the engine fails. If the
- * answer is lost, the step sends the same act again to learn its result.
+ * Asks the node to leave the cluster, and waits until it is out. The request runs as a job, which the node starts once
+ * per attempt, even if the connection or the engine fails. If the answer is lost, the step sends the same command again
+ * to learn the job's result.
  *
  * <p>The step records the point of no return before it sends the request. While it waits, it stores each probe as a
  * sample with the reasons for the delay.
@@ -192,7 +193,10 @@ final class LeaveCluster implements Step {
         return Optional.empty();
     }
 
-    /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
+    /**
+     * Whether the request certainly did not reach the node. A cancelled command does not count, because another engine
+     * may have taken over the step and sent the request.
+     */
     private static boolean wasNeverSent(NotRead<ActReceipt> lost) {
         return lost.result() instanceof CommandResult.NotStarted notStarted
                 && notStarted.reason() != CommandResult.Reason.CANCELLED;

@@ -41,7 +41,10 @@ final class LeaveObstacles {
         return obstacles;
     }
 
-    /** If such a start fails, this node may be the only one to which VCS can fail the group back. */
+    /**
+     * Reports the planned groups that are still starting or stopping. If a start fails, this node may be the only one
+     * to which VCS can fail the group back.
+     */
     private static List<String> groupsOnTheirWay(LeavePlan plan, Vcs vcs) {
         return plan.moves().stream()
                 .flatMap(move -> vcs.group(move.group()).stream())
@@ -51,7 +54,10 @@ final class LeaveObstacles {
                 .toList();
     }
 
-    /** A drain can take hours, in which a group may fault on its target, and VCS may fail it back. */
+    /**
+     * Reports a moved group that is back on the node or runs nowhere. A drain can take hours, in which a group may
+     * fault on its target, and VCS may fail it back.
+     */
     private static Optional<String> undoneMove(ServiceGroup group, String host) {
         if (group.isActive(host)) {
             return Optional.of("the service group %s is back on %s, so switch it away by hand or start a new run"

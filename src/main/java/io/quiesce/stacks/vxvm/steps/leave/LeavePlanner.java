@@ -87,7 +87,10 @@ public final class LeavePlanner {
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    /** The progress stays {@code OUT} only if the node is still out. A node that has joined by itself leaves again. */
+    /**
+     * Returns what earlier runs have stopped or moved on the node and not restored. The record's progress is
+     * {@code OUT} only if the node is still out. A node that has rejoined by itself must leave again.
+     */
     private LeaveRecord takenEarlier(Cluster cluster, LeaveSurvey survey) {
         LeaveRecord taken = changes.pending(cluster.name(), survey.node())
                 .map(DatedLeaveRecord::record)

@@ -102,7 +102,7 @@ final class LeaveTable {
         return table(isClean, plan.node() + (isClean ? " left cleanly" : " left, but not cleanly"));
     }
 
-    /** The verdict rests on more than these rows, so a bad one gets a row of its own. */
+    /** Adds a failed row unless the leave is clean. The verdict uses further facts, so all other rows might be OK. */
     private ResultTable table(boolean isClean, String summary) {
         List<ResultRow> all = new ArrayList<>(rows);
         if (!isClean) {

@@ -37,7 +37,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** The leave is clean only if both probes agree and the survivors' recovery counters have not grown. */
+/**
+ * Verifies that the node has left cleanly. Two probes, some time apart, must both show that, and the recovery counters
+ * of the remaining members must not have grown.
+ */
 @Described(
         name = "Verify leave",
         version = 2,
@@ -133,7 +136,7 @@ final class VerifyLeave implements Step {
         return verdict instanceof LeaveVerdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
     }
 
-    /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
+    /** Returns when the latest unbroken sequence of clean samples began; empty if the last sample is not clean. */
     static Optional<Instant> cleanSince(List<Sample> looks) {
         Optional<Instant> since = Optional.empty();
         for (int i = looks.size() - 1; i >= 0 && looks.get(i).left() == 0; i--) {

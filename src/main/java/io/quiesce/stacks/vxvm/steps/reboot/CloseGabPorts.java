@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
         destructive = true,
         plan = true,
         needs = {"surveyMemberForReboot", "verifyLeave"},
-        // the pre-flight checks saw a member; from here on, only a join allows the mounts
+        // the pre-flight checks no longer prove membership, so a diagram must join the node before it mounts
         undoes = "surveyMemberForReboot",
         owes = "mountFileSystems")
 @Component

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * If no member answers, the step assumes that recovery is needed. The watch that follows then asks the operator.
+ * Finds the volumes that need a resynchronisation. If no member answers, the step assumes that recovery is needed. The
+ * watch that follows then asks the operator.
  *
  * <p>A run with nothing to assess ends after this step. Its start cannot be refused, because the start request returns
  * before any host is probed.

@@ -87,7 +87,7 @@ final class JoinCluster implements Step {
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
-            // a long act outlives its step, so nothing else removes its job directory
+            // the join's job may outlive the step, so its directory is not removed automatically
             new Clustering(round.runner()).forgetJoin(round.node());
             round.closeChange(ChangeKind.MEMBERSHIP, "");
             cautions.clear(plan.cluster(), plan.node(), BeforeReboot.TOPIC, context.now());

@@ -15,7 +15,7 @@ public record AgreedUse(Optional<String> confirmedBy, Set<String> holders) {
 
     private static final AgreedUse NONE = new AgreedUse(Optional.empty(), Set.of());
 
-    /** A retry of these steps starts the drain again, and ends the earlier consent. */
+    /** A retry of these steps starts the drain again, and cancels the earlier consent. */
     private static final Set<String> CLOSING = Set.of("sampleOpenVolumes", "unmountFileSystems", "proveVolumesClosed");
 
     /** @param decisions the decisions of the run, oldest first */

@@ -9,9 +9,11 @@ public enum ChangeKind {
     APPLICATION(OpenChange.APPLICATION),
     PRIMARY("vxvm-primary"),
     MOUNT("vxvm-mount"),
-    /** Has no name. */
+    /** The node is out of the cluster. This open change has an empty name. */
     MEMBERSHIP("vxvm-membership"),
-    /** Has no name. It stands for all mirrors on the disks that the node exports. */
+    /**
+     * The mirrors on the disks that the node exports are detached. One open change with an empty name covers them all.
+     */
     MIRRORS("vxvm-mirrors");
 
     private final String id;

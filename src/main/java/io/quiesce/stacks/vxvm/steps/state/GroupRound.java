@@ -134,7 +134,10 @@ public record GroupRound(NodeRound round, Vcs vcs, List<GroupMove> begun) {
                 isOurs ? request.planned().line() : ""));
     }
 
-    /** A fault and a missing effect get a few more probes, because VCS may be about to start the group elsewhere. */
+    /**
+     * Returns a failure if the request must not be sent. A fault at the target and a request without effect count as
+     * temporary, because VCS may be about to start the group elsewhere.
+     */
     private Optional<Outcome> obstacle(GroupRequest request, ServiceGroup group) {
         return request.frozenGroup(vcs)
                 .map(name -> round.failed(VxvmFailureReason.GROUP_FROZEN, VxvmStepSentences.frozen(name)))

@@ -39,7 +39,7 @@ public final class LeaveRecords implements NeededRuns {
         return records.of(runId);
     }
 
-    /** Returns what the run puts back: what its plan lists of earlier runs, and what it has taken itself. */
+    /** Returns the changes that the run must undo: those of earlier runs that its plan lists, and its own. */
     public LeaveRecord toUndo(StepContext context) {
         if (!Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
             return context.approvedPlan(SurveyedLeave.class).earlier().followedBy(of(context.runId()));

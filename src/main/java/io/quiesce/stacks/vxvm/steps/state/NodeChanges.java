@@ -51,7 +51,10 @@ public final class NodeChanges {
                 context.runId(), record -> change.apply(record).withNode(node).asListed());
     }
 
-    /** Opens the change even if the run has closed it before: a parent on another node stops for the way back too. */
+    /**
+     * Records the move and opens its change, even if the run has closed that change before. A parent group on another
+     * node is stopped twice: once when its child leaves, and once when the child returns.
+     */
     void recordAndOpen(StepContext context, GroupMove move) {
         recordAndOpen(context, record -> record.withGroup(move));
         String node = context.lease().setting("node");
@@ -80,7 +83,7 @@ public final class NodeChanges {
     /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
     public void closeIfJoined(StepContext context, Membership now) {
         LeaveRecord record = records.of(context.runId());
-        // the rejoin after a run of an earlier release has only this record to go by
+        // leave the record of an earlier release as it is: that run has no open changes, so the rejoin depends on it
         if (now.isMember() && record.leave() == LeaveProgress.OUT && record.listed()) {
             close(context, record.node(), MEMBERSHIP, "");
             records.change(context.runId(), before -> before.withLeave(LeaveProgress.BACK));
@@ -110,8 +113,8 @@ public final class NodeChanges {
     }
 
     /**
-     * Returns what runs have taken from the node and nobody has put back, with the last of these runs. Its progress is
-     * {@code OUT} if one of them has taken the node out of the cluster.
+     * Returns one record of all that runs have stopped or moved on the node and nobody has restored. It carries the id
+     * of the last of these runs. Its progress is {@code OUT} if one of them has taken the node out of the cluster.
      */
     public Optional<DatedLeaveRecord> pending(String cluster, String node) {
         Optional<DatedLeaveRecord> all =
@@ -147,7 +150,10 @@ public final class NodeChanges {
                 true);
     }
 
-    /** A parent that is back in its place must still stop for the return of its children. */
+    /**
+     * Returns the moves that are still open, and those of their parent groups. A parent that runs in its usual place
+     * must still stop while its children move back.
+     */
     private static List<GroupMove> groupsToReturn(List<GroupMove> moves, List<String> open) {
         return moves.stream()
                 .filter(move -> open.contains(move.label()) || !Collections.disjoint(move.waitsFor(), open))

@@ -36,8 +36,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of a step that works on a node. Probes the node, makes the outcomes that can end the round, and records
- * each failure. Unparseable output yields "not read" instead of an exception.
+ * One round of a step that works on a node, that is, one call of its {@code run} method. Probes the node, makes the
+ * outcomes that can end the round, and records each failure. Unparseable output yields "not read" instead of an
+ * exception.
  */
 public record NodeRound(
         NodeRounds rounds, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {

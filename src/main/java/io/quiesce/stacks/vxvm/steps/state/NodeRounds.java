@@ -105,7 +105,7 @@ public final class NodeRounds {
         return Duration.parse(context.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
-    /** Looks again after a while; no thread waits meanwhile. */
+    /** Schedules the next poll. No thread waits meanwhile. */
     public Outcome again(StepContext context) {
         return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
     }

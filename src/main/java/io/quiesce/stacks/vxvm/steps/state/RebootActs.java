@@ -9,7 +9,7 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes what a reboot does after the leave, in the order in which it runs. All of it follows from the leave. */
+/** Lists the actions of a reboot that follow the leave, in order. They are all derived from the plan of the leave. */
 final class RebootActs {
 
     private RebootActs() {}

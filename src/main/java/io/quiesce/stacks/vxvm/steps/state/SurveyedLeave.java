@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The result of the survey before a leave.
+ * The result of the pre-flight checks before a leave.
  *
  * @param reboots whether the run goes on to reboot the node and bring it back; false in plans of earlier releases
- * @param earlier what earlier runs took from the node, which a reboot puts back too. Its progress is {@code OUT} if the
- *     node has left already
+ * @param earlier what earlier runs stopped or moved on the node, which a reboot restores too. Its progress is
+ *     {@code OUT} if the node has left already
  */
 public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier)
         implements Surveyed.WithPlan {
@@ -55,7 +55,7 @@ public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean rebo
         return acts(List.of());
     }
 
-    /** @param applications those of the inventory, for their commands */
+    /** @param applications the inventory's applications, whose commands the rows show */
     List<PlannedAct> acts(List<Application> applications) {
         return reboots
                 ? Stream.of(
@@ -69,7 +69,10 @@ public record SurveyedLeave(LeavePlan plan, List<Finding> findings, boolean rebo
                 : LeaveActs.of(plan, applications);
     }
 
-    /** The other steps move groups, primaries and the master, and so send changes to the remaining members too. */
+    /**
+     * Restricts three steps to the leaving node. The other steps move groups, CFS primaries and the master role, so
+     * they may send changes to the remaining members too.
+     */
     @Override
     public boolean mayChange(String bean, String node) {
         return plan.node().equals(node)

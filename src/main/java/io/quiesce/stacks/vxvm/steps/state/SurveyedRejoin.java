@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the survey before a rejoin.
+ * The result of the pre-flight checks before a rejoin.
  *
  * @param taken what the run puts back; null in plans of earlier releases, which only name the run of the leave
  */

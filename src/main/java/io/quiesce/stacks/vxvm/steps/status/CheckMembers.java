@@ -75,7 +75,7 @@ public final class CheckMembers implements Step {
                 .collect(Collectors.toSet());
     }
 
-    /** The warning is over once the node has closed its ports, is off, or is a member again. */
+    /** Clears the warning about open GAB ports for each node that has closed them, is off, or is a member again. */
     private void clearGabCautions(StepContext context, Map<String, Reading<Member>> looks) {
         List<String> over = new ArrayList<>(absent.off(context));
         Member.answeredAmong(looks).forEach((node, member) -> {

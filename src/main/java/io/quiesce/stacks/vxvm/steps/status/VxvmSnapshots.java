@@ -54,7 +54,10 @@ final class VxvmSnapshots implements StackSnapshots {
                 .with(new StorageResults(cluster, looks, CheckMembers.ASSESS_RECOVERY));
     }
 
-    /** A reboot brings back the groups that it takes offline, so its plan excuses none. */
+    /**
+     * Tells the final check which service groups are offline on purpose. After a reboot there are none, because it
+     * restores all groups that it takes offline.
+     */
     @Override
     public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
         Set<String> groups = new HashSet<>();
