@@ -16,17 +16,17 @@ import java.util.stream.Stream;
  * caller checks the role too. Pure.
  *
  * @param secondPerson whether a plan needs the approval of somebody who did not start the run
- * @param reservations a person must meet all those of a right
+ * @param reservations the group restrictions; a person must satisfy all that apply to a right
  */
 public record ApprovalRules(boolean secondPerson, List<Reservation> reservations) {
 
-    /** The group by which the rules let the timer of a diagram start runs. */
+    /** The pseudo-group of timer start events. A rule lists it to let a diagram's timer start runs. */
     public static final List<String> TIMER_GROUPS = List.of("timer");
 
-    /** Administrators can join any group. A power failure cannot wait for one. */
+    /** Exempt from group restrictions: administrators could join any group, and a power failure cannot wait. */
     private static final Set<String> EXEMPT = Set.of("administrator", "camunda-admin", Starter.POWER_FAILURE);
 
-    /** Keeps a right on a cluster or site for the members of any of these groups. */
+    /** Restricts a right on a cluster or site to the members of any of these groups. */
     public record Reservation(String cluster, ClusterRight right, List<String> groups) {}
 
     public ApprovalRules {
@@ -47,7 +47,7 @@ public record ApprovalRules(boolean secondPerson, List<Reservation> reservations
                 parts.stream().flatMap(part -> part.reservations.stream()).toList());
     }
 
-    /** Returns why a person in these groups lacks the right, as a sentence; empty if the rules leave it to them. */
+    /** Returns why a person in these groups lacks the right, as a sentence; empty if the rules allow it. */
     public Optional<String> refusal(ClusterRight right, Collection<String> groups) {
         if (groups.stream().anyMatch(EXEMPT::contains)) {
             return Optional.empty();
@@ -73,7 +73,9 @@ public record ApprovalRules(boolean secondPerson, List<Reservation> reservations
                 .map(why -> why + " Editors can start a plan-only run only if approval.start includes 'timer'.");
     }
 
-    /** Says who may answer a task of these candidate groups; empty if the task names none and the rules do not either. */
+    /**
+     * Says who may answer a task of these candidate groups; empty if the task names none and the rules do not either.
+     */
     public String whoMayAnswer(List<String> candidates) {
         String members = reservationsOf(ClusterRight.ANSWER)
                 .map(reservation -> " in " + String.join(" or ", reservation.groups()))

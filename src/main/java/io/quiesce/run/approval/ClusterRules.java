@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Finds the approval rules in force. They follow the inventory file at once, so do not keep an answer. Thread-safe. */
+/** Finds the approval rules in force. They follow the inventory file at once, so do not cache them. Thread-safe. */
 @Component
 public final class ClusterRules {
 
@@ -54,7 +54,7 @@ public final class ClusterRules {
                         .anyMatch(keys -> !keys.groups().isEmpty());
     }
 
-    /** Words the defaults, and then what each cluster or site says for itself. */
+    /** Describes the default rules, followed by the overrides of each cluster and site. */
     public String asWritten() {
         Stream<String> own = new TreeMap<>(inventory.entries().approvals())
                 .entrySet().stream()

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * Keeps new runs off a cluster until somebody lifts it.
+ * Prevents new runs on a cluster until somebody lifts it.
  *
- * @param until the last day for which it was meant. It stays in force after that day
+ * @param until the intended last day. The hold does not expire by itself
  * @param person who placed it
  */
 public record Hold(String cluster, LocalDate until, String reason, String person, Instant placedAt) {

@@ -34,7 +34,7 @@ public final class StepVariables {
                 .toList();
     }
 
-    /** The variables that list the objects of a force, each with its field that holds the rows. */
+    /** Maps each variable that lists the objects of a forced change to the field that holds its rows. */
     public SortedMap<String, String> lists() {
         SortedMap<String, String> lists = new TreeMap<>();
         variables.stream()

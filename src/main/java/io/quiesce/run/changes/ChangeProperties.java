@@ -12,8 +12,8 @@ import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 
 /**
- * The extension properties in which a task says what it leaves and clears, and which nodes get its change. They reach the step among its
- * inputs, and come only from the deployed diagram.
+ * Reads the BPMN extension properties of a task: which open changes it {@code leaves} and {@code clears}, and which
+ * nodes it applies to. They are passed with the step's inputs, but come only from the deployed diagram.
  */
 public final class ChangeProperties {
 
@@ -28,7 +28,7 @@ public final class ChangeProperties {
     private ChangeProperties() {}
 
     /**
-     * Replaces whatever the variables say under the names of the properties.
+     * Copies the properties into the inputs, replacing any process variable that imitates one.
      *
      * @param ofCall whether the step takes its command from the call of its phase, which then has the properties
      */
@@ -47,7 +47,7 @@ public final class ChangeProperties {
         }
     }
 
-    /** Returns the input with which a step clears what a task of another diagram would. */
+    /** Converts the {@code clears} property of a task in another diagram into an input for the current step. */
     public static Map<String, String> clearsAsInput(Map<String, String> properties) {
         return Map.of(MARK + CLEARS, properties.getOrDefault(CLEARS, ""));
     }
@@ -65,22 +65,25 @@ public final class ChangeProperties {
         return phrases(properties.getOrDefault(CLEARS, ""));
     }
 
-    /** Returns the open changes of which a node must have had one for a wait to ask it; empty if it asks all. */
+    /**
+     * Returns the open changes that limit a wait: it polls only nodes that have had one of them during this run. If the
+     * list is empty, it polls all selected nodes.
+     */
     public static List<String> onlyWhereLeft(StepContext context) {
         return phrases(context, ONLY_WHERE_LEFT);
     }
 
-    /** Returns the id of the runbook that puts back what the task leaves. */
+    /** Returns the id of the runbook that undoes the task's open changes. */
     public static Optional<String> repairedBy(StepContext context) {
         return value(context, REPAIRED_BY);
     }
 
-    /** Whether only the nodes get the change on which something is open that it clears. */
+    /** Whether the command is sent only to nodes that have one of the open changes listed in {@code clears}. */
     public static boolean isOnlyWhereOpen(StepContext context) {
         return value(context, ONLY_WHERE_OPEN).equals(Optional.of("true"));
     }
 
-    /** Returns the label of the check that names the nodes which get the change last. */
+    /** Returns the label of an earlier check. The nodes that this check reports get the command last. */
     public static Optional<String> lastByCheck(StepContext context) {
         return value(context, LAST_BY_CHECK);
     }

@@ -10,11 +10,17 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Sets this engine to work once the application is ready: heartbeat, name guard, poll and sweep of the hosts. */
+/**
+ * Starts the periodic tasks once the application is ready: the heartbeat, the guard of the engine's name, the poll for
+ * work and the removal of old job directories.
+ */
 @Component
 final class EngineStartup {
 
-    /** The age at which a finished step's files are swept from hosts. Most go sooner, but not those of a change left running. */
+    /**
+     * How long after a step's end its job directories are swept from the hosts. Most are removed sooner, but not those
+     * of a job that was left running.
+     */
     private static final Duration SWEEP_AGE = Duration.ofMinutes(1);
 
     private final ScheduledTasks scheduledTasks;

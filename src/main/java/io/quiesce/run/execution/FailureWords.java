@@ -9,13 +9,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What the form of a failure says beyond the failure itself. Pure.
+ * The headline and advice that the form <i>Resolve failure</i> shows with a failure. Pure.
  *
  * @param headline follows the name of the cluster
  */
 record FailureWords(String headline, String advice) {
 
-    /** The fields that these words add to the variable {@code failure}. */
+    /** The fields that this class adds to the variable {@code failure}. */
     static final Set<String> FIELDS = Set.of("headline", "advice", "whatRetryMeans");
 
     private static final int MAX_NAMED = 3;

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of work that this engine is running or has queued for a thread. Cancelled work stays in flight until its
- * thread has noticed and returned.
+ * One work item that this engine is running or has queued for a thread. Cancelled work stays in flight until its thread
+ * has noticed and returned.
  */
 final class Flight implements Runnable {
 

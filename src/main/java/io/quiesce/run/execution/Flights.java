@@ -58,9 +58,9 @@ final class Flights {
         return flights.size() > settings.steps();
     }
 
-    /** Makes the row this engine's. Returns false if the work cannot begin now; the next poll tries again. */
+    /** Claims the work item for this engine. Returns false if it cannot begin now; the next poll tries again. */
     boolean claim(String id) {
-        // work begun while this engine may not act would only fail
+        // work begun while this engine may not send commands would only fail
         return presence.mayAct() && !mustWait(id) && rows.claim(id);
     }
 
@@ -79,7 +79,7 @@ final class Flights {
                 .anyMatch(other -> other.worksFor(item.runId()) && (!item.movesToken() || other.isCancelled()));
     }
 
-    /** Cancels the flights whose rows this engine has lost, and requeues the rows at which no engine works. */
+    /** Cancels the work whose rows this engine no longer owns, and requeues the rows that no engine is working on. */
     void reconcile() {
         List<String> begun = flights.values().stream()
                 .filter(Flight::hasBegun)
@@ -95,10 +95,10 @@ final class Flights {
         }
     }
 
-    /** Releases the rows that this engine owns without a flight. Returns how many it requeued. */
+    /** Releases the rows that this engine owns but is not working on. Returns how many it requeued. */
     int giveBack() {
         int requeued = 0;
-        // read the rows before the flights: a flight exists from before its row is claimed until after it ends
+        // read the rows first: work is in flight from before its row is claimed until after it ends
         for (WorkRound running : rows.runningHere()) {
             if (!flights.containsKey(running.id()) && rows.takeBack(running)) {
                 requeued++;

@@ -55,7 +55,9 @@ final class HostLeftovers {
         acts.forEach(act -> wire.forget(act.target(), act.id()));
     }
 
-    /** Ends what a cancelled step, such as a drain's last sample, still runs on hosts. It could disturb this step. */
+    /**
+     * Stops the jobs that a cancelled step, such as a drain's last poll, left running. They could disturb this step.
+     */
     void endOvertaken(WorkItem item, TranscribingRunner runner) {
         for (Target node : runner.endOvertaken(runs.stopsTried(item.runId()), everywhere)) {
             transcript.note(

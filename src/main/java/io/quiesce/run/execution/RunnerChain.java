@@ -7,12 +7,14 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.util.function.BooleanSupplier;
 
-/** Builds the runners of one round of a step. The assembly implements it, since only that may know SSH. */
+/**
+ * Builds the runners of one round of a step. It is implemented in {@code app.start}, the only package that may use SSH.
+ */
 public interface RunnerChain {
 
     /** Returns the part that records each command and then sends it, as long as this engine owns the step. */
     TranscribingRunner recorded(Origin origin, BooleanSupplier ownsStep);
 
-    /** Returns the runner that the step gets: the gate, before the recording runner of the context. */
+    /** Returns the runner that the step gets: the context's recording runner, wrapped in the command gate. */
     CommandRunner gated(StepContext recorded, Step step);
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Stores how a step ended: for good, postponed or broken. Thread-safe.
+ * Stores how a step ended: with a final outcome, postponed, or with an internal error. Thread-safe.
  *
  * <p>If a method has postponed the work, it returns the pause after which the work is due again.
  */

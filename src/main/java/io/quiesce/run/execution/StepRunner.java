@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.stereotype.Component;
 
-/** Runs the step of a claimed piece of work on the calling thread. Thread-safe. */
+/** Runs the step of a claimed work item on the calling thread. Thread-safe. */
 @Component
 final class StepRunner {
 

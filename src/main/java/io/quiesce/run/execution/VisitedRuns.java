@@ -9,8 +9,8 @@ import org.springframework.stereotype.Component;
 /**
  * The active runs that this JVM has worked on. Thread-safe.
  *
- * <p>A cancelled step may leave an act running on a node. The next step tries to stop that act and records the attempt
- * here. Later steps skip the act, so they do not wait again for a node that does not answer.
+ * <p>A cancelled step may leave a job running on a node. The next step tries to stop that job and records the attempt
+ * here. Later steps skip the job, so they do not wait again for a node that does not answer.
  */
 @Component
 final class VisitedRuns {
@@ -22,7 +22,7 @@ final class VisitedRuns {
         return tried.putIfAbsent(runId, ConcurrentHashMap.newKeySet()) == null;
     }
 
-    /** Returns the live set of acts that this JVM has tried to stop. Callers add to it. */
+    /** Returns the live set of jobs that this JVM has tried to stop. Callers add to it. */
     Set<String> stopsTried(String runId) {
         return tried.computeIfAbsent(runId, run -> ConcurrentHashMap.newKeySet());
     }

@@ -21,10 +21,10 @@ import org.springframework.stereotype.Component;
  * Runs steps outside Camunda. No transaction, database connection, job lock or engine thread is held while a host
  * works. Thread-safe.
  *
- * <p>{@link #begin} inserts a row in Camunda's transaction. After the commit, one of the {@link Workers} claims the row.
- * {@link StepRunner} runs the step, {@link StepEndings} stores the outcome, and {@link Tokens} moves the token. {@link
- * Flights} takes over a dead engine's work after {@code WorkSettings.takeOver}, and resumes this engine's own work at
- * once after a restart.
+ * <p>{@link #begin} inserts a row in Camunda's transaction. After the commit, one of the {@link Workers} claims the
+ * row. {@link StepRunner} runs the step, {@link StepEndings} stores the outcome, and {@link Tokens} moves the token.
+ * {@link Flights} takes over a dead engine's work after {@code WorkSettings.takeOver}, and resumes this engine's own
+ * work at once after a restart.
  */
 @Component
 public final class Work {
@@ -72,7 +72,7 @@ public final class Work {
         begin(question, null, bean, inputs);
     }
 
-    /** Queues a piece of work in Camunda's transaction. The work starts after the commit. */
+    /** Queues a work item in Camunda's transaction. The work starts after the commit. */
     void begin(ExecutionEntity entity, @Nullable String activityInstanceId, String bean, Map<String, String> inputs) {
         String runId = entity.getRootProcessInstanceId();
         WorkItem item = new WorkItem(

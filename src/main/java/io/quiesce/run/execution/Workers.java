@@ -34,7 +34,9 @@ final class Workers implements SmartLifecycle {
     private final ScheduledTasks scheduledTasks;
     private final ExecutorService threads;
 
-    /** The latest timer of each postponed piece of work. Work that was woken early has an older one, which must not count. */
+    /**
+     * The latest timer of each postponed work item. Work that was woken early has an older one, which must not count.
+     */
     private final Map<String, Object> timers = new ConcurrentHashMap<>();
 
     private volatile boolean ready;
@@ -149,7 +151,8 @@ final class Workers implements SmartLifecycle {
     }
 
     /**
-     * Requeues each piece of work whose thread has stopped, for any engine to claim. Acts keep running on the hosts.
+     * Requeues each work item whose thread has stopped, for any engine to claim. Detached jobs keep running on the
+     * hosts.
      */
     @Override
     public void stop() {

@@ -10,12 +10,12 @@
  *   <li>A step is not a {@code JavaDelegate}. A delegate holds a transaction, a thread and the lock of its job while a
  *       host works. If the lock runs out or the commit fails, Camunda runs the delegate again, with all its commands.
  *   <li>A task that talks to no host, such as <i>Lock cluster</i>, is a plain delegate.
- *   <li>After a crash the step runs again and looks before it acts. Its acts have the same ids as before, so no host
- *       starts them twice.
+ *   <li>After a crash the step runs again and probes before it changes anything. Its jobs have the same ids as before,
+ *       so no host starts them twice.
  *   <li>An engine that is silent for too long loses its steps to others, although it may still live. This is safe,
  *       because {@code transcript} refuses to record its commands, and unrecorded commands are never sent.
- *   <li>One gap is left. A virtual machine can be paused as a whole, with its clock, just before its engine sends an
- *       act. After the pause the engine sends the act, even if another engine has finished the step.
+ *   <li>One gap is left. A virtual machine can be paused as a whole, with its clock, just before its engine sends a
+ *       change. After the pause the engine sends the change, even if another engine has finished the step.
  *   <li>A run goes on with the diagram that it was started with. So steps, variables and the answers of forms keep
  *       their names while such a run may wait. {@code UpgradeIT} proves it with the data of an earlier release.
  * </ul>

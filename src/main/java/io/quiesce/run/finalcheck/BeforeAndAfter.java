@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares a cluster with how it was. Sentences never count, because they hold numbers and leaders that change. Pure.
+ * Compares the snapshots of a cluster before and after a run. The messages of checks are ignored, because they contain
+ * counts and leader names that vary. Pure.
  *
  * @param scope the nodes that are compared
  * @param notPutBack the open changes that the run was meant to put back
@@ -81,7 +82,9 @@ public record BeforeAndAfter(
         return rows;
     }
 
-    /** Each new copy makes up for one that is missing. */
+    /**
+     * Reports each missing instance. For a movable service, a new instance on another node counts as a move instead.
+     */
     private List<Compared> compareCopies(Services now, String name, List<String> was, List<String> is) {
         Iterator<String> newNodes = is.stream()
                 .filter(node -> now.placement() == Placement.MOVABLE && !was.contains(node))
@@ -214,7 +217,8 @@ public record BeforeAndAfter(
         if (!objects.isEmpty() && intent.names().containsAll(lasting)) {
             return lasting.isEmpty() ? Verdict.noted : Verdict.intended;
         }
-        // A cluster that lacks a node is degraded in ways that no plan lists. Only news about another node counts then.
+        // A cluster without one of its nodes is degraded in ways that no plan lists. Then only new problems on other
+        // nodes count.
         boolean lacksNode = intent.nodes().stream().anyMatch(before.hosts()::contains);
         boolean namesOtherNode = scope.contains(now.subject())
                 || now.nodes().stream()

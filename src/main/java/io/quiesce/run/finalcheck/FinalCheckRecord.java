@@ -11,11 +11,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored of a run for its final check, and for that of the run which undoes it.
+ * The stored state of a run's final check. A later run that undoes this one, such as a restart, uses it too.
  *
  * @param nodes the nodes that the run is about; all, for a run of the whole cluster
- * @param before what its plan found; null if an earlier release made the plan
- * @param reviewed the differences that a step of the run has put before a person
+ * @param before the snapshot taken with the plan; null if an earlier release made the plan
+ * @param reviewed the differences that a step has already shown to a person
  * @param result null until the final check is over
  */
 public record FinalCheckRecord(

@@ -10,24 +10,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The things of one kind that a probe has found in service.
+ * The services of one kind that a probe found running, such as hosts, applications or mounts.
  *
  * @param kind a singular noun, such as {@code application}; it is stored, and matches the lists of two snapshots
  * @param advice what a person should do about a lost one
- * @param unread the reason for each node that could not tell
+ * @param unread the error of each node that could not be probed
  */
 public record Services(
         String kind, Placement placement, String advice, List<Instance> running, Map<String, String> unread) {
 
     public static final String HOST = "host";
 
-    /** Where a thing must run to count as still in service. */
+    /** Where a service must run to count as still in service. */
     public enum Placement {
-        /** On the same node, as a mount. */
+        /** On the same node, like a mount. */
         FIXED,
-        /** On as many nodes as before, as a guest. It goes out of service with its node. */
+        /** On as many nodes as before, like a guest. It goes out of service with its node. */
         MOVABLE,
-        /** On any node, as a service group. It must survive the loss of its node. */
+        /** On any node, like a service group. It must survive the loss of its node. */
         ANYWHERE
     }
 
@@ -53,14 +53,14 @@ public record Services(
         return new Services(kind, placement, advice, running, unread);
     }
 
-    /** Returns the nodes of each thing, sorted by its name. */
+    /** Returns the nodes of each service, sorted by its name. */
     Map<String, List<String>> nodesByName() {
         return running.stream()
                 .collect(Collectors.groupingBy(
                         Instance::name, TreeMap::new, Collectors.mapping(Instance::node, Collectors.toList())));
     }
 
-    /** Adds what only a later list has. A thing that has moved since is not counted twice. */
+    /** Adds what only a later list has. A service that has moved since is not counted twice. */
     Services plus(Services later) {
         Set<String> known = nodesByName().keySet();
         Stream<Instance> more =

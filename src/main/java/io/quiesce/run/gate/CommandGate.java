@@ -18,12 +18,14 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * The one way from a step to a node. A change passes these checks, in this order:
+ * The gate decides whether a command may be sent. Every command of a step goes through it. A change passes these
+ * checks, in this order:
  *
  * <ol>
  *   <li><b>Read-only run.</b> A plan-only run or a status run sends no change.
  *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it. A runbook without one needs no
- *       approval, unless the next check refuses it. A run with {@code notBefore} also waits for its time, its lock and fresh checks.
+ *       approval, unless the next check refuses it. A run with {@code notBefore} also waits for its time, its lock and
+ *       fresh checks.
  *   <li><b>Release.</b> A cluster that needs a second person gets nothing from an edited runbook until a second person
  *       has released that version, and no change from an edited one that has no approval.
  *   <li><b>Plan.</b> The approved plan is unaltered and has the command; see {@link PlanCheck}.
@@ -32,8 +34,8 @@ import org.springframework.stereotype.Component;
  * </ol>
  *
  * <p>A read-only command skips the first two checks. The clean-up skips the checks 2 to 4: it removes only what its run
- * has made, and must work whatever has become of the plan. The runner's {@code stop} and {@code forget} are not checked.
- * They only end the run's own processes and remove their job directories. Thread-safe.
+ * has made, and must work whatever has become of the plan. The runner's {@code stop} and {@code forget} are not
+ * checked. They only end the run's own processes and remove their job directories. Thread-safe.
  */
 @Component
 public final class CommandGate {
@@ -73,8 +75,8 @@ public final class CommandGate {
     }
 
     /**
-     * Puts the gate before the runner of the context, for one round of a step. The result throws {@link StepRefused}
-     * instead of sending a command that fails one of the first four checks.
+     * Wraps the context's runner in the gate, for one round of a step. The result throws {@link StepRefused} instead of
+     * sending a command that fails one of the first four checks.
      */
     public CommandRunner guard(StepContext context, Step step) {
         CommandRunner machineChecks = patchGuard.guarded(context.with(sameMachines.guarded(context, step)), step);
@@ -102,7 +104,10 @@ public final class CommandGate {
 
     private record Use(String cluster, boolean isChange) {}
 
-    /** One call of a step, shared by the threads of its nodes. What holds for the whole call is asked once for each use. */
+    /**
+     * One round of a step, shared by the threads of its nodes. The checks that do not depend on the command run once
+     * per cluster for changes, and once for read-only commands.
+     */
     private final class Round {
 
         private final StepContext context;

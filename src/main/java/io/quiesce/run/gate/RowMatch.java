@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
  */
 final class RowMatch {
 
-    /** One or more values as a shell reads them: only text in single quotes, escaped quotes, and a blank between two values. */
+    /**
+     * One or more values as a shell reads them: only text in single quotes, escaped quotes, and a blank between two
+     * values.
+     */
     private static final Pattern QUOTED_VALUES = Pattern.compile("'[^']*+'(?:\\\\'| ?'[^']*+')*");
 
     private RowMatch() {}
@@ -46,7 +49,9 @@ final class RowMatch {
                 && permit.lines().stream().anyMatch(line -> matches(line, node, change.line()));
     }
 
-    /** A gap takes quoted values and nothing else. That of {@code each} takes the name of the node. */
+    /**
+     * Whether the line is the planned one. Placeholders match only quoted values; {@code each} only the node's name.
+     */
     static boolean matches(PlannedLine planned, String node, String line) {
         StringBuilder pattern = new StringBuilder(Pattern.quote(planned.texts().get(0)));
         for (int i = 0; i < planned.gaps().size(); i++) {

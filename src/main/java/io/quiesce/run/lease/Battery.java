@@ -6,7 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What the reported power failures mean for a run. Thread-safe; works in the caller's transaction. */
+/**
+ * Tells steps how reported power failures affect a run. Thread-safe; works in the caller's transaction.
+ *
+ * <p>Two people can approve the shutdown for a power failure in advance. With the policy {@code go-on}, it then leaves
+ * out unreachable hosts and accepts warnings that are not about data. A failure is <i>in doubt</i> if there are signs
+ * that the power is back, such as hosts that have booted.
+ */
 public interface Battery {
 
     /** Returns when the power of this cluster, or of its site, failed; empty unless it is still out. */
@@ -22,21 +28,24 @@ public interface Battery {
     boolean drives(String runId);
 
     /**
-     * Whether the power failure of this shutdown, or of its site, is in doubt. If it has started the shutdown under an
-     * approval in advance, its end counts too.
+     * Whether this shutdown may no longer be needed, because the power failure of its cluster or site is in doubt. For
+     * a shutdown that was started under an approval in advance, also true once the failure is over.
      */
     boolean hasLostItsCause(String runId);
 
-    /** Puts the failure that drives this run in doubt if these hosts have all booted since its last report. */
+    /** Marks this run's power failure as in doubt if all these hosts have booted since it was last reported. */
     void checkBoots(String runId, List<Target> hosts, CommandRunner runner);
 
-    /** Whether a power failure is reported for this shutdown or its site, and two people have chosen go-on for it. */
+    /**
+     * Whether a power failure is reported for this shutdown or its site, and two people have chosen {@code go-on} for
+     * it.
+     */
     boolean goesOn(String runId);
 
-    /** Like {@link #goesOn}, but also true of a plan-only run that asks what such a shutdown would find. */
+    /** Like {@link #goesOn}, but also true of a plan-only run that previews such a shutdown. */
     boolean leavesOutAbsent(String runId);
 
-    /** Whether this is a plan-only run that asks what a shutdown for a power failure would find. */
+    /** Whether this is a plan-only run that previews the shutdown for a power failure. */
     boolean isOutlook(String runId);
 
     /** Whether a power failure was ever reported for this shutdown or its site. */

@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A root run that another run has started.
+ * A run that a series has started. In the engine it is a root process instance of its own.
  *
- * @param turn tells the child from the other children of its parent
+ * @param turn a key that is unique among the children of its parent
  * @param definitionId the version of the runbook that the child runs
  * @param planned what was approved for the child; null if it is plan-only
  * @param endedAt null until the run is over and cleaned up

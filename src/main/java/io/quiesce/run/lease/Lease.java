@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * The right of one run to do maintenance on one cluster.
+ * The exclusive right of one run to do maintenance on one cluster, with the values that it was started with.
  *
  * @param cluster the cluster's name in the inventory
  * @param runId the run: its root process instance id

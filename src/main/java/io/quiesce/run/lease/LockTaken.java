@@ -1,6 +1,9 @@
 package io.quiesce.run.lease;
 
-/** A callback for a run that takes the cluster lock. It runs in that transaction, or at the end of a {@link WaitingRun} that never got the lock. */
+/**
+ * A callback for a run that takes the cluster lock. It runs in that transaction, or at the end of a {@link WaitingRun}
+ * that never got the lock.
+ */
 @FunctionalInterface
 public interface LockTaken {
     void taken(Lease lease);

@@ -1,7 +1,7 @@
 package io.quiesce.run.lease;
 
 /**
- * The machine that answered at the address of a node.
+ * The identity of the machine that answered at a node's address.
  *
  * @param node the name in the inventory
  * @param id the machine's id; empty if it has none

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The reboot of one node by one run. A text is empty as long as it is not known.
  *
  * @param patched whether the patch command has succeeded
- * @param awaitsInit whether the init system reported a finished boot before, so that it will do so again
+ * @param awaitsInit whether to wait for the init system after the reboot; true if it reported a finished boot before
  * @param requestedAt when the reboot command was sent; null before that
- * @param closedBy the piece of work that finished the reboot step; a later one starts another reboot
+ * @param closedBy the work item that finished the reboot step; a later one starts another reboot
  */
 public record NodeReboot(
         String runId,
@@ -70,7 +70,7 @@ public record NodeReboot(
         return new NodeReboot(runId, node, State.REQUESTED, patched, kernel, boot, withInit, now, "", "", "");
     }
 
-    /** The node has answered that it did nothing. */
+    /** Returns the reboot as not yet requested, after the node has reported that it did nothing. */
     public NodeReboot withdrawn() {
         return new NodeReboot(runId, node, State.PLANNED, patched, kernelBefore, bootBefore, false, null, "", "", "");
     }

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record PlannedChild(String runId, String hash, List<Finding> onlyNoted) {
 
-    /** For a child that its parent's plan only names. Its own plan needs an approval of its own. */
+    /** For a child that was not planned with its parent, and so needs its own approval. */
     public static final PlannedChild NONE = new PlannedChild("", "");
 
     public PlannedChild {

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A run that was started with {@code notBefore}, and has not yet passed the checks at its time. It sends no change.
  *
- * @param lease what it was started with; it names no lock that the run holds
+ * @param lease the cluster and the start values; this does not mean that the run holds the lock
  * @param missedAt when the run ends unless it has begun
  * @param obstacle why it could not take the lock at its last try; empty before the first
  */

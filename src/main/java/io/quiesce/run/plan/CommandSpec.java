@@ -87,7 +87,10 @@ public record CommandSpec(
         return !pace.equals(ANY);
     }
 
-    /** Whether an approval of these inputs covers the other ones. A line that was approved as a change may run as a read-only command. */
+    /**
+     * Whether an approval of these inputs covers the other ones. A line that was approved as a change may run as a
+     * read-only command.
+     */
     public boolean covers(CommandSpec other) {
         return (kind == StepKind.change || kind == other.kind)
                 && equals(new CommandSpec(

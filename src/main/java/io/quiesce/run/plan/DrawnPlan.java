@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
+ * The part of a plan that lists the <i>drawn</i> commands: those defined in the diagram rather than in Java. A person
+ * approves this list. Pure.
  *
  * @param rows one for each command, in the order in which a run reaches them
  * @param findings findings about these commands, such as why one cannot be carried out
  * @param scripts the text of each script and of each file that one uses, by name
  * @param idle the paths of the steps that will send nothing. The view of the plan leaves their rows out
- * @param javaSteps the nodes that the run has not left out, for the bean name of each step in Java that changes hosts
+ * @param javaSteps maps the bean name of each Java step that changes hosts to the nodes that are not left out
  * @param runbookSha256 covers all files of the runbook
  * @param sequence all service tasks in execution order. It orders the view, and is not stored
  */

@@ -152,13 +152,18 @@ public record DrawnRow(
         return status() == RowStatus.TO_COME && mark() != RowMark.REMOVED;
     }
 
-    /** Whether an approval of the plan lets this command run. One that was bypassed before the approval may, if a loop returns to it. */
+    /**
+     * Whether an approval of the plan lets this command run. One that was bypassed before the approval may, if a loop
+     * returns to it.
+     */
     public boolean mayRun() {
         return mark() != RowMark.REMOVED
                 && (status() != RowStatus.NOT_RUN || !details.repeat().isEmpty());
     }
 
-    /** The comparison for the plans of earlier releases: whether this row shows the same as one that was planned again. */
+    /**
+     * Whether this approved row matches a freshly planned one. Used for plans of earlier releases, which lack permits.
+     */
     public boolean covers(DrawnRow other) {
         return mayRun()
                 && element.equals(other.element)
@@ -189,7 +194,7 @@ public record DrawnRow(
         return atOnce.equals(CommandSpec.ANY) ? "one of " + all : all + ", " + pace();
     }
 
-    /** Says all but the nodes, in one text. */
+    /** Describes the row in one text, without its nodes. */
     public String description() {
         StringBuilder text = new StringBuilder();
         String markLabel = mark() == RowMark.REMOVED ? "removed, does not run" : mark().label();
@@ -200,7 +205,7 @@ public record DrawnRow(
         return text + (review.difference().isEmpty() ? "" : " [%s]".formatted(review.difference()));
     }
 
-    /** Returns {@link #what} in the words of today. Fingerprints of earlier releases cover the stored words. */
+    /** Returns {@link #what} in the current wording. The stored text cannot change, as older fingerprints cover it. */
     public String shownLine() {
         String bean = permit == null ? "" : permit.step().bean();
         if (bean.equals(SharedSteps.SHUT_DOWN_HOSTS)) {

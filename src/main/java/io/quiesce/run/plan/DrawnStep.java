@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that an editor drew, in the parts that a page sets apart. Nothing is cut. A text that does not apply is empty.
+ * A step of a diagram, split into the fields that the plan page shows. Nothing is truncated. A text that does not apply
+ * is empty.
  *
  * @param name the name of its task
  * @param purpose what the command is for, if its step has several

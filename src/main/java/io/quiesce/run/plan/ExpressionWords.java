@@ -5,7 +5,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts the expressions in a stored plan into words. Fingerprints of earlier releases cover the stored text, so that stays. Pure. */
+/**
+ * Renders the expressions of a stored plan as words. The stored text is left unchanged, because the fingerprints of
+ * earlier releases cover it. Pure.
+ */
 public final class ExpressionWords {
 
     private static final Pattern AFTER_LABEL = Pattern.compile(" \\[(?:not )?[$#]\\{.*?}]");
@@ -18,7 +21,7 @@ public final class ExpressionWords {
 
     private ExpressionWords() {}
 
-    /** Keeps only the labels of the branches that have one. */
+    /** Shows a labelled branch by its label alone, and any other by its condition in words. */
     public static String labels(String condition) {
         return condition(AFTER_LABEL.matcher(condition).replaceAll(""));
     }

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Computes the fingerprint of a plan. It covers codes and values and no sentence of Quiesce's, so a release that rewords
- * a plan asks for no new approval. Stored plans are checked against it, so none of these formulas may ever change. Pure.
+ * Computes the fingerprint of a plan. It covers codes and values but none of Quiesce's messages, so a release that
+ * rewords a plan asks for no new approval. Stored plans are checked against it, so none of these formulas may ever
+ * change. Pure.
  */
 final class Fingerprints {
 
@@ -24,7 +25,7 @@ final class Fingerprints {
     static String ofPlan(String work, List<JsonNode> values, List<Finding> findings, List<RecordedCheck> checks) {
         Canonical text = new Canonical("quiesce plan 2").add(work);
         values.forEach(value -> text.add(value.toString()));
-        // findings are sorted by their sentences
+        // sort again, because the given order depends on the wording
         text.list(
                 "findings", findings.stream().map(Fingerprints::facts).sorted().toList());
         for (RecordedCheck check : checks) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the approval of a row lets its step send. It holds no wording.
+ * What a step may send once its row of the plan is approved. It contains no display text.
  *
  * @param step the inputs of the step, as they are drawn
  * @param otherInputs the remaining inputs that differ from their defaults, by name. Only the fingerprint covers them

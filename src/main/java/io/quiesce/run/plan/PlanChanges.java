@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Decides whether the approval of a plan also covers a later plan. Pure.
  *
- * <p>It does if the acts are the same and no new finding blocks or needs consent. Findings that only inform, or that
+ * <p>It does if the actions are the same and no new finding blocks or needs consent. Findings that only inform, or that
  * have improved, need no new approval.
  */
 public final class PlanChanges {
@@ -32,9 +32,9 @@ public final class PlanChanges {
     }
 
     /**
-     * Like {@link #between}, for an approval that covers less too: the stack may drop acts, as for a guest that has
-     * stopped. A restart may also put back more. The diagram's own rows must be the same, since a missing one may be a
-     * safeguard.
+     * Like {@link #between}, but also accepts a plan that does less: the stack may drop actions, for example for a
+     * guest that has stopped. A restart may also restore more. The diagram's rows must be the same, since a missing one
+     * may be a safeguard.
      */
     public static List<PlanChange> beyond(WholePlan agreed, WholePlan now) {
         boolean dropsActs = !without(agreed.plan().acts(), now.plan().acts()).isEmpty()
@@ -64,7 +64,7 @@ public final class PlanChanges {
                 .toList();
     }
 
-    /** The findings of all checks share their codes. */
+    /** Also compares the name of the check, because the findings of all checks use the same codes. */
     private static boolean isAbout(Finding one, Finding other) {
         return one.subject().equals(other.subject())
                 && Objects.equals(one.code(), other.code())
@@ -80,7 +80,10 @@ public final class PlanChanges {
                 .toList();
     }
 
-    /** Consent to a check covers its objects and not its sentence, so its findings are compared apart. */
+    /**
+     * Returns the check results that need a new approval. They are compared separately, because accepting a result
+     * covers its objects and not its message.
+     */
     public static List<PlanChange> ofChecks(List<RecordedCheck> agreed, List<RecordedCheck> now) {
         return now.stream()
                 .flatMap(check -> check.obstacles(agreed).stream().flatMap(result -> check.finding(result).stream()))

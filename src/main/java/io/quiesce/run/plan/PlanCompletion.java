@@ -6,6 +6,8 @@ import java.util.Optional;
 @FunctionalInterface
 public interface PlanCompletion {
 
-    /** Returns the new view; empty if the run has no unapproved plan, or no check. Works in the caller's transaction. */
+    /**
+     * Returns the new view; empty if the run has no unapproved plan, or no check. Works in the caller's transaction.
+     */
     Optional<StoredView> complete(String runId);
 }

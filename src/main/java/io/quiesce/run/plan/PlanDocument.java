@@ -19,13 +19,13 @@ import org.springframework.util.ConcurrentLruCache;
 /** The plan of a run as it is stored, in the format of any release. Each text is parsed once. Immutable. */
 public final class PlanDocument {
 
-    /** What the rows of a plan say. Each format has all that the earlier ones have. */
+    /** The stored formats, oldest first. Each contains everything that the earlier ones do. */
     public enum Format {
-        /** Commit 156406e. */
+        /** Lists none of the diagram's commands (commit 156406e). */
         NO_ROWS,
-        /** Commit 5995c45a. */
+        /** Lists only the diagram's changes (commit 5995c45a). */
         CHANGES_ONLY,
-        /** Commit 78f94f8c. */
+        /** Also lists waits and read-only commands (commit 78f94f8c). */
         EVERY_COMMAND,
         /** Each row has a {@link Permit}. */
         PERMITS
@@ -45,7 +45,7 @@ public final class PlanDocument {
     private static final List<String> SHARED_FIELDS = List.of(
             ROWS, CHECKS, VIEW, LISTS_EVERY_COMMAND, RUNBOOK, JAVA_STEPS, RELEASED_VIEW_DIGEST, "hashWithoutChecks");
 
-    /** The gate reads the plan for each step of each active run. */
+    /** Caches parsed plans, because the gate reads the plan for each step of each active run. */
     private static final ConcurrentLruCache<String, PlanDocument> PARSED =
             new ConcurrentLruCache<>(8, text -> new PlanDocument(Json.read(SUBJECT, text, ObjectNode.class)));
 
@@ -165,7 +165,7 @@ public final class PlanDocument {
                 copy().set(VIEW, change.apply(view().orElseThrow()).whole()));
     }
 
-    /** The children are shared, so only whole fields may be replaced. */
+    /** Returns a shallow copy, in which only top-level fields may be replaced. */
     private ObjectNode copy() {
         return json.objectNode().setAll(json);
     }

@@ -45,7 +45,7 @@ public record PlanRow(
         return new PlanRow(number, node, role, what, kind, drawn, command, null, irreversible);
     }
 
-    /** Returns one row for each act, numbered from 1. */
+    /** Returns one row for each action, numbered from 1. */
     public static List<PlanRow> numbered(List<PlannedAct> acts) {
         List<PlanRow> rows = new ArrayList<>();
         acts.forEach(act -> rows.add(new PlanRow(

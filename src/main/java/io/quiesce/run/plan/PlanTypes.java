@@ -37,7 +37,7 @@ public final class PlanTypes {
         return surveyOf(plan).map(PlanSurvey::plan);
     }
 
-    /** Returns the acts in order; none if the type is unknown. */
+    /** Returns the actions in order; none if the type is unknown. */
     public List<PlannedAct> actsOf(StoredPlan plan) {
         return typeOf(plan).map(type -> plan.document().work(type).acts()).orElse(List.of());
     }

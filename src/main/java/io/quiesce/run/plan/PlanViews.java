@@ -26,7 +26,7 @@ public final class PlanViews {
     }
 
     /**
-     * Like {@link #stored}, but rebuilds the view of an earlier release's plan from its acts and findings. The first
+     * Like {@link #stored}, but rebuilds the view of an earlier release's plan from its actions and findings. The first
      * release did not record a plan's type, so its plans have no view.
      */
     public Optional<StoredView> of(String runId) {

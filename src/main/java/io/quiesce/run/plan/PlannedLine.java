@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A command line as it was approved: fixed texts, with a gap between each two for a value that is not known yet.
+ * An approved command line: literal texts that alternate with gaps for placeholders whose values are not known yet.
  *
  * @param nodes where it may run
  * @param texts one more than there are gaps

@@ -6,14 +6,18 @@ import io.quiesce.run.plan.DrawnRow.Part;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words a change as earlier releases stored it, so that the runs that they planned can go on. Pure. */
+/** Converts plan rows to the format of earlier releases, so that runs planned by those can continue. Pure. */
 public final class ReleasedRows {
 
     private static final int MAX_CHECK_LENGTH = 60;
 
     private ReleasedRows() {}
 
-    /** @param rows the rows of one step; returns one row for a change, with the start of its checks, and else none */
+    /**
+     * Converts the rows of one step. A change becomes one row with excerpts of its checks; other steps get no row.
+     *
+     * @param rows the rows of one step; returns one row for a change, with the start of its checks, and else none
+     */
     public static List<DrawnRow> of(List<DrawnRow> rows) {
         String checks = check(rows, Part.BEFORE, ", if ") + check(rows, Part.AFTER, ", then wait until ");
         return rows.stream()
@@ -23,7 +27,10 @@ public final class ReleasedRows {
                 .toList();
     }
 
-    /** Whether today's rows hold the changes that an earlier release stored, no others, and no edit of a shipped diagram. */
+    /**
+     * Whether the current rows have exactly the changes that an earlier release stored, and none of them differs from
+     * the shipped diagram.
+     */
     public static boolean areSame(List<DrawnRow> released, List<DrawnRow> today) {
         List<DrawnRow> changes =
                 today.stream()

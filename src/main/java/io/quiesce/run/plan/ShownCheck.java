@@ -36,7 +36,7 @@ record ShownCheck(
         String command,
         String checkedAt) {
 
-    /** Returns the gravest first, so that a list that is cut loses only what matters least. */
+    /** Returns the most severe results first, so that truncating the list drops the least important. */
     static List<ShownCheck> of(List<RecordedCheck> checks) {
         Comparator<Map.Entry<RecordedCheck, CheckResult>> byEffect = Comparator.comparing(entry ->
                 entry.getKey().order().severityOf(entry.getValue().status()).orElse(FindingSeverity.INFORMS));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The JSON of a {@link PlanView} with the plan's fingerprint, as it is stored in the body of a plan. Immutable. */
 public final class StoredView {
 
-    /** The most rows of one list in a form or a question. */
+    /** The maximum number of rows of one list in a form or a question. */
     public static final int MAX_ROWS = 200;
 
     private static final String SCRIPTS = "scripts";

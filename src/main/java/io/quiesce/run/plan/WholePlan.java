@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The plan of a survey together with the diagram's own acts.
+ * Everything that a run will do: the actions that its stack has planned, and the commands in its diagram.
  *
- * @param drawn the diagram's own acts; empty if an earlier release made the plan
+ * @param drawn the commands in the diagram; empty if an earlier release made the plan
  */
 public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed.WithPlan {
 
@@ -23,7 +23,7 @@ public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed
         return Fingerprints.ofWork(plan.hash(), drawn);
     }
 
-    /** Returns this plan in the terms of an agreed one, which has no permits if an earlier release made it. */
+    /** Makes this plan comparable with an approved one, by dropping the permits if that plan predates them. */
     WholePlan inTermsOf(WholePlan agreed) {
         return agreed.drawn.stream().allMatch(row -> row.permit() != null)
                 ? this
@@ -37,7 +37,7 @@ public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed
                 .toList();
     }
 
-    /** A power change has one act for each node, like those of the stacks. */
+    /** A power change has one action for each node, like those of the stacks. */
     private static Stream<PlannedAct> actsOf(DrawnRow row) {
         PlannedPower power = row.willRun() ? row.details().power() : null;
         Stream<String> places = power == null ? Stream.of(row.where()) : row.nodes().stream();

@@ -46,7 +46,7 @@ final class InventoryChanges {
         if (!now.id().equals(recorded.id())) {
             Set<String> names =
                     changed(recorded.inventory().entries(), now.inventory().entries());
-            // the same text means something else once a file that it names has changed
+            // the text may be unchanged while a file that it refers to has changed
             if (now.text().equals(recorded.text()) ? !names.isEmpty() : !isLatestInLog(now)) {
                 audit.record(accepted(now, "Accepted a changed inventory")
                         .withCluster(names.size() == 1 ? names.iterator().next() : "")
@@ -76,7 +76,7 @@ final class InventoryChanges {
                 .with("sha256", Sha256.of(version.text()));
     }
 
-    /** Names only places, because a faulty value could be a misplaced secret. */
+    /** Records only line numbers, because a faulty value could be a misplaced secret. */
     private AuditEvent refused(List<FaultInInventory> faults) {
         String places = faults.stream()
                 .map(fault -> fault.line().isPresent() ? "line " + fault.line().getAsInt() : "the file")

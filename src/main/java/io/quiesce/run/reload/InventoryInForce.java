@@ -22,7 +22,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The inventory that this engine works with: the last good file, except for what runs have locked. Thread-safe. */
+/**
+ * The inventory that this engine uses: the last valid file, except that locked clusters stay as they were when their
+ * lock was taken. Thread-safe.
+ */
 public final class InventoryInForce implements BeforeStep {
 
     private static final Logger log = LoggerFactory.getLogger(InventoryInForce.class);
@@ -60,8 +63,8 @@ public final class InventoryInForce implements BeforeStep {
     }
 
     /**
-     * Reads the locks, and takes over the last good file. No monitor is held meanwhile, since callers may hold
-     * connections of the pool. Of two concurrent calls the later one wins, which has seen all that the earlier needs.
+     * Rebuilds the inventory from the cluster locks and the last valid file. It holds no monitor, since callers may
+     * hold pooled connections. Of two concurrent calls the later one wins, because its data is at least as recent.
      */
     @Override
     public void catchUp() {
@@ -86,7 +89,9 @@ public final class InventoryInForce implements BeforeStep {
         return new InventoryVersion(id, copy.text(), NodeLogins.restored(copy.logins(), parsed(copy, lastGood)));
     }
 
-    /** Falls back to the file if a run's copy has become faulty. The run's plan and machines are checked as ever. */
+    /**
+     * Falls back to the file if a run's copy no longer parses. The run's plan and machine identities are still checked.
+     */
     private Inventory parsed(InventoryCopy copy, InventoryVersion lastGood) {
         try {
             return copy.text().equals(lastGood.text()) ? lastGood.inventory() : file.parse(copy.text());
@@ -107,7 +112,7 @@ public final class InventoryInForce implements BeforeStep {
         return new InventoryCopy(version.id(), version.text(), NodeLogins.of(version.inventory()));
     }
 
-    /** Returns why these clusters cannot be locked: one shares a machine with a cluster whose change is pending. */
+    /** Returns why these clusters cannot be locked: one shares a host with a cluster whose change is pending. */
     public Optional<String> overlap(Collection<String> clusters) {
         return now().merged().overlap(clusters);
     }

@@ -91,8 +91,8 @@ final class MergedInventory {
     }
 
     /**
-     * Returns why these clusters cannot be locked now. A rename or a move leaves a machine in two clusters while the
-     * change is pending, and the locks by machine cover only hosts that are on.
+     * Returns why these clusters cannot be locked now. A rename or a move leaves a host in two clusters while the
+     * change is pending, and the locks by machine identity cover only hosts that are on.
      */
     Optional<String> overlap(Collection<String> clusters) {
         for (String pending : kept.keySet()) {

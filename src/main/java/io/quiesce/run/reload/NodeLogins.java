@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Preserves each node's address, port and user. The inventory's text alone does not, if it names an ssh_config. Pure. */
+/**
+ * Preserves each node's address, port and user. The inventory's text alone does not, if it names an ssh_config. Pure.
+ */
 final class NodeLogins {
 
     record Login(String cluster, String node, String address, int port, String user) {}
@@ -76,7 +78,7 @@ final class NodeLogins {
                 silenceAt(login.address(), node));
     }
 
-    /** The matchers have the address as a regular expression. */
+    /** Replaces the node's address in its alert silence matchers, where it appears as a regular expression. */
     private static Map<String, String> silenceAt(String address, Node node) {
         Map<String, String> matchers = new TreeMap<>(node.silence());
         matchers.replaceAll(

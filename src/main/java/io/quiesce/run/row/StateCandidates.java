@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks those of a cluster's ended runs that can determine its state: the {@value #LATEST} latest, and the latest of each
- * kind. So the list does not grow with the history.
+ * Picks those of a cluster's ended runs that can determine its state: the {@value #LATEST} latest, and the latest of
+ * each kind. So the list does not grow with the history.
  */
 public final class StateCandidates {
 
@@ -24,7 +24,10 @@ public final class StateCandidates {
     private final Set<Kind> seen = new HashSet<>();
     private final List<Candidate> candidates = new ArrayList<>();
 
-    /** A run without a plan counts only as the latest of its kind, or regular health checks would push out all others. */
+    /**
+     * Adds the next older run. One without a plan is kept only if it is the latest of its kind, or regular health
+     * checks would push out all other runs.
+     */
     public void addOlder(String id, Kind kind, boolean hasPlan) {
         boolean latestOfKind = seen.add(kind);
         if (latestOfKind || (hasPlan && candidates.size() < LATEST)) {
@@ -37,10 +40,10 @@ public final class StateCandidates {
     }
 
     /**
-     * Returns {@code recent} runs, the latest first and idle ones last. Older runs follow if they are the latest of their
-     * kind and not idle.
+     * Returns {@code recent} runs, the latest first and idle ones last. Older runs follow if they are the latest of
+     * their kind and not idle.
      *
-     * @param idle the runs that only read, and whose plan was not approved
+     * @param idle the runs that sent no change, and whose plan was not approved
      */
     public List<String> ranked(int recent, Set<String> idle) {
         List<String> ranked = new ArrayList<>();

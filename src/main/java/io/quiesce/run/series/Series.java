@@ -9,10 +9,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series as it stands now. It outlives its run, and does not know whether that is still active.
+ * The stored state of a series: a run that starts one child run for each {@link Turn}, such as a rolling reboot. This
+ * state outlives the run, and does not say whether the run is still active.
  *
- * @param runbook the id of the children's runbook; for a site, the end of their ids
- * @param planning the piece of work that listed the turns
+ * @param runbook the id of the children's runbook; for a site, the suffix of their ids
+ * @param planning the work item that listed the turns
  * @param turns in their order
  * @param begunAt when the approved series took up its work; null before that
  * @param pauseRequestedBy who wants it to pause before the next turn; null if nobody does
@@ -31,7 +32,7 @@ public record Series(
         @Nullable Pause paused,
         boolean hasPausedAfterFirst) {
 
-    /** @param workId the piece of work that paused the series */
+    /** @param workId the work item that paused the series */
     public record Pause(Instant since, String workId) {}
 
     public Series {
@@ -76,7 +77,7 @@ public record Series(
         return turns.stream().anyMatch(turn -> turn.turn().tier() != null);
     }
 
-    /** Returns the nodes that a later series has to take. */
+    /** Returns the nodes that still need a turn, including failed and skipped ones. */
     public List<String> nodesLeft() {
         return turns.stream()
                 .filter(turn -> turn.state().isLeft())
@@ -84,7 +85,7 @@ public record Series(
                 .toList();
     }
 
-    /** Returns when the pause after the latest turn that is done is over; empty if none is done. */
+    /** Returns when the pause after the latest completed turn ends; empty if no turn is done. */
     public Optional<Instant> restsUntil() {
         return turns(TurnState.DONE).stream()
                 .flatMap(turn -> Stream.ofNullable(turn.child()))
@@ -110,7 +111,7 @@ public record Series(
         return "plan/%s/%s".formatted(planning, name);
     }
 
-    /** Returns the planning that a {@link #planKey} belongs to. */
+    /** Extracts the id of the planning work item from a {@link #planKey}. */
     public static String planningOf(String planKey) {
         return planKey.split("/", -1)[1];
     }

@@ -11,10 +11,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * What people do to a series at work. The caller checks their rights. A request that is carried out is recorded as a
- * decision of the run; for any other, the method returns why it is refused. Thread-safe.
+ * Lets people pause an active series, and skip or requeue its turns. The caller checks their rights. A successful
+ * request is recorded as a decision of the run; otherwise the method returns why it was refused. Thread-safe.
  *
- * <p>A series that has paused or failed asks a question, and the answer to that lets it go on.
+ * <p>A series that has paused or failed asks a question, and continues when that is answered.
  */
 @Component
 public final class SeriesControl {
@@ -71,7 +71,7 @@ public final class SeriesControl {
         });
     }
 
-    /** Takes a skip back. The turn keeps its place, so it is next if the series has passed that. */
+    /** Undoes a skip. The turn keeps its position, so it runs next if the series is already past it. */
     public Optional<String> requeue(String runId, String turn, String person) {
         return change(runId, turn, TurnState.SKIPPED, found -> {
             boolean requeued = store.requeue(runId, found);
@@ -87,7 +87,7 @@ public final class SeriesControl {
         failed(runId).ifPresent(turn -> store.requeue(runId, turn));
     }
 
-    /** Gives a turn whose child has just ended a new one, without a question. */
+    /** Requeues the turn of a child run that has just failed, without asking a person. */
     public void repeat(ChildRun child) {
         store.of(child.parentId()).stream()
                 .flatMap(series -> series.turns(TurnState.FAILED).stream())

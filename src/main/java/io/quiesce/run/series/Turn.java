@@ -47,7 +47,11 @@ public record Turn(String name, List<String> nodes, String remark, @Nullable Tie
         return tier == null || !tier.plannedLate();
     }
 
-    /** @param ofSeries the runbook of the turns that are nodes */
+    /**
+     * Returns the id of the runbook for this turn. A cluster of a site has its own.
+     *
+     * @param ofSeries the runbook of the series, which applies to a node or a batch
+     */
     public String runbook(String ofSeries) {
         return tier == null ? ofSeries : tier.runbook();
     }

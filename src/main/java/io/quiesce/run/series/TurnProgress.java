@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A turn as it stands now.
+ * The current state of a turn, with its child runs.
  *
  * @param attempt how often it has been begun
  * @param planRun its plan-only run; null if that has not been started

@@ -13,7 +13,7 @@ public enum TurnState {
     /** Its node needed no reboot when the plan was made. It gets no child run. */
     NOT_NEEDED;
 
-    /** Whether a later series has to take the turn's nodes. */
+    /** Whether the turn's nodes still need their maintenance, in this series or a later one. */
     public boolean isLeft() {
         return this != DONE && this != NOT_NEEDED;
     }

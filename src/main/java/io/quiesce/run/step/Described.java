@@ -19,7 +19,9 @@ public @interface Described {
     /** The label in the Modeler: verb and object. */
     String name();
 
-    /** The version of the element template. Raise it when what the template writes or accepts changes, not its words. */
+    /**
+     * The version of the element template. Raise it when what the template writes or accepts changes, not its words.
+     */
     int version() default 1;
 
     /** Further words by which the Modeler's search finds the step. */
@@ -40,13 +42,16 @@ public @interface Described {
     /** The step's inputs, in addition to those of its {@link #parts}. */
     Input[] inputs() default {};
 
-    /** Whether only the call of the step's phase gives its inputs: all are {@link Input#variable} and {@link Input#ofCall}. */
+    /**
+     * Whether only the call of the step's phase gives its inputs: all are {@link Input#variable} and
+     * {@link Input#ofCall}.
+     */
     boolean inputsOfCall() default false;
 
     /** The variables that the step may set, including those for forms, in addition to those of its {@link #parts}. */
     Sets[] sets() default {};
 
-    /** Whether it acts on hosts, so that the run must hold the lease of the cluster. */
+    /** Whether it changes hosts, so that the run must hold the cluster lock. */
     boolean destructive() default false;
 
     /** Whether it may raise the BPMN error {@code StepFailed}, which some boundary event has to catch. */
@@ -58,7 +63,9 @@ public @interface Described {
      */
     boolean refusesOnly() default false;
 
-    /** Whether it works on an approved plan: a survey and <i>Approve plan</i> come before it on every path. */
+    /**
+     * Whether it works on an approved plan: the pre-flight checks and <i>Approve plan</i> come before it on every path.
+     */
     boolean plan() default false;
 
     /** The choice, such as {@code destroy}, that one person must make and another confirm before this step. */
@@ -157,7 +164,9 @@ public @interface Described {
 
         VariableRole[] roles() default {};
 
-        /** The field of this variable that lists the objects which a force would cover; empty if it lists none. */
+        /**
+         * The field of this variable that lists the objects which a forced change would cover; empty if it lists none.
+         */
         String rows() default "";
     }
 }

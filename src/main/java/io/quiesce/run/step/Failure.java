@@ -112,7 +112,7 @@ public record Failure(
                 code);
     }
 
-    /** Returns a copy without the known secrets, which may stand in what a built-in step quotes from a host. */
+    /** Returns a copy with the known secrets masked. Host output that a built-in step quotes may contain them. */
     public Failure masked() {
         SecretMask mask = SecretMask.KNOWN;
         return new Failure(

@@ -3,7 +3,7 @@ package io.quiesce.run.step;
 import java.util.List;
 
 /**
- * A text for some groups.
+ * A notification that a run sends to groups of people.
  *
  * @param id 64 characters at most
  * @param run the run that it is about

@@ -6,8 +6,11 @@ import org.springframework.util.StringUtils;
  * The work of a service task: turns a context into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.
  *
- * <p>After a crash a step may run again for the same piece of work, so it must probe before it acts. It holds no
- * transaction, and may be interrupted when its run is aborted.
+ * <p>Each visit of the task is one <i>work item</i>, and each call of {@link #run} for it is a <i>round</i>. A step
+ * that has to wait returns {@link Outcome#again} to get another round.
+ *
+ * <p>After a crash a step may run again for the same work item, so it must probe before it changes anything. It holds
+ * no transaction, and may be interrupted when its run is aborted.
  */
 @FunctionalInterface
 public interface Step {
@@ -34,8 +37,8 @@ public interface Step {
     }
 
     /**
-     * Whether this step itself stops the acts that cancelled steps left running on hosts. If false, {@code StepRunner}
-     * stops them before it runs the step.
+     * Whether this step itself deals with the jobs that cancelled steps left running on hosts. If false,
+     * {@code StepRunner} stops them before it runs the step.
      */
     default boolean endsOvertaken() {
         return false;

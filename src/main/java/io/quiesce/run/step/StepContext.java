@@ -17,13 +17,13 @@ import java.util.Optional;
  * the nodes. The cluster lock and the plan are read from the database at each call. Thread-safe.
  *
  * @param runId the run's root process instance id
- * @param workId the id of this piece of work; unchanged when the work is repeated after a crash
+ * @param workId the id of this work item; unchanged when the work is repeated after a crash
  * @param step the id of the service task
  * @param person who started the run
  * @param inputs the task's variables at the time it was reached, as text. Any user who completes a task can write them,
  *     so destructive steps rely on {@link #lease} and {@link #approvedPlan} instead
- * @param round how often this piece of work has been postponed; 0 at first
- * @param since when this piece of work was created
+ * @param round how often this work item has been postponed; 0 at first
+ * @param since when this work item was created
  * @param runner sends commands and records each in the transcript
  */
 public record StepContext(
@@ -46,7 +46,7 @@ public record StepContext(
         return new StepContext(runId, workId, step, person, others, round, since, runner, services);
     }
 
-    /** Returns a copy whose time counts from now. */
+    /** Returns a copy whose {@link #waited} time starts now. */
     public StepContext fromNow() {
         return new StepContext(runId, workId, step, person, inputs, round, now(), runner, services);
     }
@@ -121,7 +121,7 @@ public record StepContext(
         return Instant.now(services.clock);
     }
 
-    /** The time since this piece of work was created, over all its rounds. */
+    /** The time since this work item was created, over all its rounds. */
     public Duration waited() {
         return Duration.between(since, now());
     }

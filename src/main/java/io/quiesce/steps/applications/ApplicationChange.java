@@ -25,9 +25,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The halt or the start of one application by one try of a step, in any stack. It is done on a node once its command
- * has ended there and the {@code running} line agrees. A step calls {@link #check} in each round, and {@link #send}
- * where the change is due. Thread-safe.
+ * Stops or starts one application during one attempt of a step, in any stack. The change is done on a node once its
+ * command has ended and the inventory's {@code running} command confirms the effect. A step calls {@link #check} in
+ * each round, and {@link #send} where the change is due. Thread-safe.
  *
  * @param defaultTimeout applies if the inventory gives the application no timeout
  */
@@ -50,14 +50,14 @@ public record ApplicationChange(
         }
     }
 
-    /** How far the change is on one node. */
+    /** The state of the stop or start on one node. */
     public enum State {
-        /** It is needed, and no copy of it runs. */
+        /** The command must be sent, and no earlier attempt is still running it. */
         DUE,
         /** Its command or its effect is awaited, and the timeout has not passed. */
         PENDING,
         DONE,
-        /** The node did not answer, which may pass. */
+        /** The node did not answer. That may be transient. */
         UNANSWERED,
         FAILED
     }
@@ -65,7 +65,7 @@ public record ApplicationChange(
     /**
      * The state on one node.
      *
-     * @param reason counts only if there is a problem
+     * @param reason meaningful only if there is a problem
      * @param problem for the operator, without a full stop; empty unless the node is unanswered or failed
      */
     public record Progress(State state, FailureReason reason, String problem) {
@@ -75,7 +75,7 @@ public record ApplicationChange(
         }
     }
 
-    /** Starts no change. */
+    /** Probes the state of the change on a node, without starting it. */
     public Progress check(Target target) {
         return judge(target, changes.latestDelivered(context, target, command()));
     }
@@ -107,7 +107,10 @@ public record ApplicationChange(
                 .orElse(new Progress(hasEffect ? State.DONE : State.DUE));
     }
 
-    /** A halt that failed may have lost data although the application is gone. A start is good enough if it runs. */
+    /**
+     * A failed stop is a failure even if the application is gone, because it may have lost data. A failed start counts
+     * as done if the application runs.
+     */
     private Progress judgeEnded(SentChange change, boolean hasEffect) {
         if (!(change.result() instanceof Exited exited)) {
             return new Progress(

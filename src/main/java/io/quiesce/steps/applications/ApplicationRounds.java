@@ -51,7 +51,9 @@ final class ApplicationRounds {
             return new Round(change, after, pause, waits);
         }
 
-        /** Replaces the progress of each due node that has a veto. */
+        /**
+         * Holds back the command where {@code veto} returns a progress, and uses that progress for the node instead.
+         */
         Round unless(Function<Target, Optional<Progress>> veto) {
             Map<Target, Progress> after = new TreeMap<>(nodes);
             where(State.DUE).forEach(target -> veto.apply(target).ifPresent(progress -> after.put(target, progress)));
@@ -71,7 +73,10 @@ final class ApplicationRounds {
                     .toList();
         }
 
-        /** Empty if the change is done everywhere. Nobody is asked about one node while another is still awaited. */
+        /**
+         * Returns the outcome of the step; empty if the change is done on all nodes. Failures are reported only when no
+         * node is pending any more.
+         */
         Optional<Outcome> outcome(String step, String whatSkipMeans) {
             if (!where(State.PENDING).isEmpty()) {
                 Map<Target, String> awaited = new TreeMap<>();
@@ -96,7 +101,7 @@ final class ApplicationRounds {
         }
     }
 
-    /** Finds out how far the change is on each node, and sends none. */
+    /** Probes the state of the change on each node, without starting it. */
     Round probe(StepContext context, Verb verb, Application application, List<Target> targets) {
         ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), context, changes);
         return new Round(
@@ -106,7 +111,10 @@ final class ApplicationRounds {
                 waits);
     }
 
-    /** Call it after the last application. Each round passes the finished ones again, so they cannot end the wait. */
+    /**
+     * Ends the wait shown on the run's page. Call it after the last application: every round revisits the finished
+     * applications, which would otherwise end the wait too early.
+     */
     void endWait(StepContext context) {
         waits.end(context, WAIT);
     }

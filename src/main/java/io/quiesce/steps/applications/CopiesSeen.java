@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Where an application runs, as some of its nodes have just answered.
+ * The result of asking some nodes whether they run an application.
  *
  * @param unknown the nodes that gave no answer, each with the reason
  */
@@ -46,7 +46,10 @@ public record CopiesSeen(List<String> running, Map<Target, String> unknown) {
         return new CopiesSeen(running, unknown);
     }
 
-    /** Like {@link #on}, if one copy is enough. An application that runs everywhere then costs only a few commands. */
+    /**
+     * Like {@link #on}, but asks a few nodes first and stops if one runs the application. An application that runs
+     * everywhere then costs only a few commands.
+     */
     static CopiesSeen onAnyOf(StepContext context, Application application, Predicate<String> nodes) {
         List<String> few = candidates(context, application, nodes).stream()
                 .limit(ASKED_FIRST)

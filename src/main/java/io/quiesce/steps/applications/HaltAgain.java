@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
 /**
- * Halts what runs again on nodes whose applications the run has halted. A package starts its service when it is
- * upgraded, and that would undo a halt that drains or flushes. Thread-safe.
+ * Stops applications that have started again after the run stopped them. For example, a package upgrade starts its
+ * service, which undoes the drain or flush of the first stop. Thread-safe.
  */
 @Component
 public final class HaltAgain {
@@ -50,18 +50,24 @@ public final class HaltAgain {
     /**
      * Returns empty once no application runs on the nodes; otherwise the outcome of the step.
      *
-     * @param patched the nodes that the run has patched. An application that only the patch has started there is not started after the reboot
+     * @param patched the nodes that the run has patched. An application that only the patch has started there is not
+     *     started after the reboot
      */
     public Optional<Outcome> beforeReboot(StepContext context, String step, List<Target> going, List<String> patched) {
         return halt(context, step, going, patched, UnaryOperator.identity());
     }
 
-    /** Like {@link #beforeReboot}, but passes over a silent node: an earlier try may have shut it down. */
+    /**
+     * Like {@link #beforeReboot}, but ignores a node that does not answer: an earlier attempt may have shut it down.
+     */
     public Optional<Outcome> beforePowerOff(StepContext context, String step, List<Target> going) {
         return halt(context, step, going, List.of(), round -> round.without(State.UNANSWERED));
     }
 
-    /** Returns the hosts that need not wait for the applications of the others; none unless {@link HostByHost} applies. */
+    /**
+     * Returns the hosts that run no application and may be shut down ahead of the others. Returns none unless
+     * {@link HostByHost} applies.
+     */
     public List<Target> freeToGo(StepContext context, List<Target> going) {
         List<Target> idle = hostByHost.appliesTo(context) ? going : List.of();
         for (Application application : RunScope.of(context).remainingApplications()) {
@@ -78,12 +84,12 @@ public final class HaltAgain {
         for (Application application : RunScope.of(context).remainingApplications()) {
             Round round = judged.apply(rounds.probe(context, Verb.HALT, application, targets));
             List<Target> due = round.where(State.DUE);
-            // the application serves again, so its halt is a disruption again
+            // the application is serving again, so check once more that the cluster can spare these nodes
             Optional<Outcome> refusal = mayStop.ask(context, step, due.isEmpty() ? due : going);
             if (refusal.isPresent()) {
                 return refusal;
             }
-            // somebody has started it since the first halt, which did not find it running
+            // record instances that were started after the first stop, so that they are started again later
             List<String> known = due.isEmpty()
                     ? List.of()
                     : stopped.nodesToStart(context.cluster().name(), application.name());
@@ -106,7 +112,10 @@ public final class HaltAgain {
         return Optional.empty();
     }
 
-    /** Where a person has skipped the halt, the applications stop with their host. They must be started again too. */
+    /**
+     * Records the applications that still run on hosts where a person skipped the stop. They go down with their host,
+     * and must be started again later like the others.
+     */
     private void recordSkipped(StepContext context, List<Target> going) {
         Set<String> skipped = participants.in(context.runId()).absentFor(Absence.SKIPPED_AT_APPLICATION_STOP);
         List<Target> targets =

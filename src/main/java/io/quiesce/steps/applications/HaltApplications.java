@@ -72,7 +72,7 @@ public final class HaltApplications implements Step {
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = halt(context, application, chosen);
             if (unfinished.isPresent() && isStuck(context, unfinished.get()) && hostByHost.appliesTo(context)) {
-                // the power-off stops what still runs, and keeps those hosts on until it has
+                // the shutdown step stops the remaining applications, and keeps each host on until that is done
                 context.note(
                         "%s has not stopped everywhere. Because of the power failure, each host is shut down once nothing runs there."
                                 .formatted(application.name()));

@@ -5,6 +5,9 @@ import io.quiesce.run.step.StepContext;
 /** Says whether each host of a shutdown goes off as soon as its own applications have stopped. */
 public interface HostByHost {
 
-    /** True for plain hosts on battery with go-on, if the diagram powers them off right after stopping their applications. */
+    /**
+     * True for the {@code hosts} stack during a power failure with the {@code go-on} policy, if the diagram shuts the
+     * hosts down directly after stopping their applications.
+     */
     boolean appliesTo(StepContext context);
 }

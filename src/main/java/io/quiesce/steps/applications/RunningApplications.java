@@ -32,7 +32,9 @@ public final class RunningApplications {
         this.fanOut = fanOut;
     }
 
-    /** Returns the answering nodes on which the steps halt or start applications. The host check reports silent ones. */
+    /**
+     * Returns the answering nodes on which the steps halt or start applications. The host check reports silent ones.
+     */
     public static Set<String> nodes(List<DrawnAct> acts, RunScope scope, Collection<String> answering) {
         return acts.stream()
                 .filter(act -> STEPS.contains(act.bean()))

@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Asks the other nodes just before an application is started, unless it is known to run on several at once. Thread-safe. */
+/**
+ * Prevents a second instance of an application by probing the other nodes just before a start. It does not apply to
+ * applications that are known to run on several nodes at once. Thread-safe.
+ */
 @Component
 public final class SecondCopyGuard {
 
@@ -43,7 +46,10 @@ public final class SecondCopyGuard {
         this.transcript = transcript;
     }
 
-    /** Returns empty if the start may be sent; otherwise the progress of that node, which is done if the application has moved. */
+    /**
+     * Returns empty if the application may be started on the node. Otherwise returns the progress to report instead,
+     * which is {@code DONE} if the application has moved to another node.
+     */
     public Optional<Progress> veto(StepContext context, Application application, String node) {
         Optional<Entry> halt = lastHalt(context, application, node);
         if (halt.filter(entry -> hadOthers(context, application, entry)).isPresent()) {
@@ -69,7 +75,10 @@ public final class SecondCopyGuard {
         return changes.last(context.lease().cluster(), node, OpenChange.APPLICATION, application.name());
     }
 
-    /** Where the entry does not say it, a halt on another node by the same run does. */
+    /**
+     * Whether the application also ran on other nodes when it was stopped. If the entry has no detail, it is enough
+     * that the same run also stopped the application elsewhere.
+     */
     private boolean hadOthers(StepContext context, Application application, Entry halt) {
         if (!halt.change().detail().isEmpty()) {
             return halt.change().detail().equals(ONE_OF_SEVERAL);
@@ -81,7 +90,10 @@ public final class SecondCopyGuard {
                         && other.change().detail().isEmpty());
     }
 
-    /** If nobody knows whether it was the only copy, a person is asked. Only a retry makes it count as one. */
+    /**
+     * Handles an application that now runs on another node. If the stopped instance was the only one, it has moved. If
+     * that is unknown, the step fails and asks a person, whose retry confirms the move.
+     */
     private Progress runsElsewhere(
             StepContext context, Application application, OpenChange halt, List<String> running) {
         String asked = "asked at %s of %s".formatted(context.step(), context.runId());
@@ -101,7 +113,10 @@ public final class SecondCopyGuard {
                         .formatted(application.name(), Naming.firstFew(running, MAX_NAMED)));
     }
 
-    /** Silence proves nothing, unless the node went off with the halt, or the operator has declared it absent. */
+    /**
+     * Returns the nodes without an answer that may be running the application. A silent node is ruled out only if its
+     * BMC reports it off, the run that stopped the application shut it down, or the operator left it out.
+     */
     private List<String> mayBeOn(StepContext context, Optional<Entry> halt, Map<Target, String> unknown) {
         Set<String> shutDown = halt.map(
                         entry -> transcript.powerOffRequests(entry.runId()).keySet())

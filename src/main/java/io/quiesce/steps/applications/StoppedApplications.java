@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * The open changes that are stopped applications. An application may move while it is stopped, and a second copy could
- * corrupt its data. So each entry says whether it was the only copy; see {@link SecondCopyGuard}. An entry without a
- * detail leaves that open: a node did not answer at the halt, or an earlier release wrote it. Thread-safe.
+ * Tracks stopped applications as open changes. Thread-safe.
+ *
+ * <p>An application may be moved while it is stopped, and a second instance could corrupt its data. So the detail of
+ * each entry says whether it was the only instance; see {@link SecondCopyGuard}. An empty detail means unknown: a node
+ * did not answer at the time, or an earlier release wrote the entry.
  */
 @Component
 public final class StoppedApplications {
@@ -41,7 +43,9 @@ public final class StoppedApplications {
     }
 
     /**
-     * @param running the nodes that are about to get the halt
+     * Records that the application is about to be stopped.
+     *
+     * @param running the nodes that will get the stop command
      * @param idle the nodes on which the step has just seen that it does not run
      */
     void beforeHalt(StepContext context, Application application, List<Target> running, List<Target> idle) {
@@ -54,7 +58,7 @@ public final class StoppedApplications {
                 idle);
     }
 
-    /** For a stack that stops the application on one node, and starts it again by a runbook of its own. */
+    /** Records a stop on one node, together with the stack's runbook that starts the application again. */
     public void beforeHalt(StepContext context, Application application, String node, String runbook) {
         open(
                 context,
@@ -103,7 +107,7 @@ public final class StoppedApplications {
         }
     }
 
-    /** Closes the entry of an only copy that was stopped on another node than those where it runs now. */
+    /** Closes the entry of a single-instance application that was stopped on one node and now runs on another. */
     void closeMoved(StepContext context, Application application, List<String> running) {
         stopped(context, application)
                 .filter(change -> change.detail().equals(ONLY_COPY) && !running.contains(change.node()))
@@ -114,7 +118,7 @@ public final class StoppedApplications {
                 });
     }
 
-    /** Closes the application's changes on these nodes, and on the nodes from which it had moved to them. */
+    /** Closes the application's entries on the nodes where it runs again, and on the nodes that it had moved from. */
     void seenRunning(StepContext context, String application, Collection<String> nodes) {
         List<Entry> stopped = stopped(context.lease().cluster());
         List<OpenChange> seen = stopped.stream()
@@ -172,7 +176,7 @@ public final class StoppedApplications {
                 .toList();
     }
 
-    /** Returns those that a later run has stopped on another node. */
+    /** Returns the entries whose application has moved: a later run has stopped it on another node. */
     static List<OpenChange> moved(List<Entry> stopped) {
         return stopped.stream()
                 .filter(entry -> !entry.change().detail().equals(ONE_OF_SEVERAL))

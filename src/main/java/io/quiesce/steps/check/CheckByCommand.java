@@ -7,7 +7,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import org.springframework.stereotype.Component;
 
-/** Takes its inputs from the call of the phase, so that an editor draws only one box. */
+/** Runs a check whose inputs are set on the call activity, so that a runbook needs only that one element. */
 @Described(
         name = "Run the check",
         internal = true,

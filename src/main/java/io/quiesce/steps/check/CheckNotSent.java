@@ -1,6 +1,9 @@
 package io.quiesce.steps.check;
 
-/** A check cannot be sent as it is drawn. Before the approval that is a result, and at a gate it is a failure. */
+/**
+ * A check cannot be sent with the inputs in its diagram. Before the approval this becomes an unknown result; at a gate
+ * it fails the step.
+ */
 final class CheckNotSent extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -30,11 +30,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
-/** Makes one try of a check on its nodes. Thread-safe. */
+/** Runs a check once on its nodes. Thread-safe. */
 @Component
 final class CheckRunner {
 
-    /** A try holds a thread and a connection. */
+    /** The maximum duration of one attempt, which occupies a thread and a connection. */
     private static final Duration MAX_TRY = Duration.ofMinutes(2);
 
     private final RunValues values;
@@ -48,7 +48,8 @@ final class CheckRunner {
     }
 
     /**
-     * Returns no result for a node that people have skipped, or that lacks the health check that the order names.
+     * Runs a check on the nodes that it selects. A node gets no result if people have skipped it, or if the check
+     * refers to the inventory's health check and the node has none.
      *
      * @throws CheckNotSent if the check has no node to run on, or its line cannot be filled in
      */

@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs a check of a diagram. It only records its results in a status runbook, and on the way to the approval of a plan.
- * Everywhere else it is a gate, so no result goes unheeded. Thread-safe.
+ * Runs a check that is defined in a diagram. In a status runbook, and before the approval of a plan, it only records
+ * the results. Anywhere else it is a {@link Gate}, so a bad result is never ignored. Thread-safe.
  */
 @Component
 final class DrawnCheck implements RepeatedChecks {
@@ -113,7 +113,11 @@ final class DrawnCheck implements RepeatedChecks {
                 : check;
     }
 
-    /** Had a host died before the plan was made, go-on would have accepted what the plan's checks warn of now. */
+    /**
+     * Returns the checks whose warnings count as accepted, normally those of the approved plan. If a host has died
+     * during a {@code go-on} shutdown, new warnings of these checks are accepted too, unless they are about data. The
+     * policy would have accepted them if the host had died before the plan was made.
+     */
     private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
                 || participants.in(context.runId()).absentFor(Absence.LOST).isEmpty()

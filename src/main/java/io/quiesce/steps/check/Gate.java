@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Decides whether a run may pass a check after its approval. Pure. */
+/**
+ * Decides whether a run may pass a gate: a check after the approval that is polled until it passes or times out.
+ * Warnings that the approver has accepted do not count. This is unrelated to {@code CommandGate}. Pure.
+ */
 final class Gate {
 
     static final String SKIPPING = "The run continues although the check has failed. Two people must agree to that.";
@@ -59,7 +62,10 @@ final class Gate {
                 .withCommand(check.line(), output);
     }
 
-    /** What the second person reads. Never a bare node name, which other steps would take for a skipped node. */
+    /**
+     * Returns the objects shown to the second person who confirms a skip. None is a bare node name, which other steps
+     * would mistake for a skipped node.
+     */
     private static Stream<String> objects(CheckResult result) {
         List<String> named = result.objects().isEmpty() ? List.of(result.sentence()) : result.objectNames();
         return named.stream().map(what -> "%s on %s: %s".formatted(result.name(), result.subject(), what));

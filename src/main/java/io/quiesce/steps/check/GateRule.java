@@ -8,7 +8,7 @@ import io.quiesce.runbooks.questions.DecisionRule;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Keeps one person alone from going on past a gate, whatever the diagram offers. */
+/** Requires two people to continue past a failed check, whichever choices the diagram offers. */
 @Component
 final class GateRule implements DecisionRule {
 

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes a repair pass the health check of the reboot that it completes. The plan of that reboot says whether its
- * runbook checks the health at all, and which warnings were accepted. Thread-safe.
+ * Runs the health check of an unfinished reboot before a later run sends {@code reboot.after} to complete it. The plan
+ * of that reboot says whether there is a health check, and which warnings were accepted. Thread-safe.
  */
 @Component
 final class HealthBeforeHook implements HookGate {
@@ -60,7 +60,7 @@ final class HealthBeforeHook implements HookGate {
         return outcome instanceof Outcome.Done ? Optional.empty() : Optional.of(outcome);
     }
 
-    /** Two people may have decided to go on past that gate. */
+    /** Whether the run's diagram has its own health check. It is not repeated, as two people may have skipped it. */
     private boolean drawsItsOwn(String runId) {
         return diagrams.of(runId).acts().stream()
                 .anyMatch(act -> act.stage() == DrawnAct.Stage.LATER

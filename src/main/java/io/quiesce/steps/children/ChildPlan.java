@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the plan-only run of a turn has found.
+ * The plan of one turn of a series, as made by its plan-only run.
  *
- * @param findings without those that repeat its checks
+ * @param findings excludes the findings that are derived from {@code checks}
  * @param scripts the text of each script, by name
  */
 record ChildPlan(

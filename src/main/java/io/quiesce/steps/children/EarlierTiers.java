@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Turns a warning into a note if it is only about clients that go down before their storage. Nobody accepts such a
- * warning, so the cluster's run asks a person if it is still there at its turn. Pure.
+ * Downgrades a cluster's warning to a note in the plan of a site, if it only concerns clients that an earlier tier
+ * shuts down. A note is not accepted by the approval, so the cluster's run asks a person if the clients are still there
+ * when its turn comes. Pure.
  *
- * <p>A check names a client as an object "WHAT on HOST". A finding lists clients in its value {@code clients}, each
- * beginning with its host.
+ * <p>A check reports a client as an object named "WHAT on HOST". A finding lists clients in its value {@code clients},
+ * each beginning with its host.
  *
  * @param gone the nodes of the earlier tiers
- * @param own the nodes of the cluster, whose names may be the same
+ * @param own the cluster's own nodes, which may have the same names as nodes of other clusters
  */
 record EarlierTiers(List<Node> gone, List<Node> own) {
 

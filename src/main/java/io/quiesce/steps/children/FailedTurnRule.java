@@ -4,7 +4,10 @@ import io.quiesce.run.series.SeriesControl;
 import io.quiesce.runbooks.questions.DecisionRule;
 import org.springframework.stereotype.Component;
 
-/** Applies the answer about a failed turn, in the answer's transaction. Nothing else gives a turn a second child. */
+/**
+ * Retries or skips the failed turn of a series, in the transaction of the person's answer. Repeating the step alone
+ * never starts a second child run for a turn.
+ */
 @Component
 final class FailedTurnRule implements DecisionRule {
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when the clusters of a site begin on battery, with go-on. Pure.
+ * Decides when each cluster of a site begins its {@code go-on} shutdown during a power failure. A cluster waits for the
+ * earlier tiers only as long as enough battery time remains for its own and the later tiers. Pure.
  *
  * @param batteryEnds null if the site has no battery time
  * @param durations how long the last shutdown of each cluster took, by its name
@@ -25,10 +26,13 @@ record LastMoment(@Nullable Instant batteryEnds, Map<String, Duration> durations
     /** Assumed for a cluster that Quiesce has never shut down. */
     private static final Duration UNKNOWN = Duration.ofMinutes(5);
 
-    /** A stored duration begins with the approval, so it lacks the pre-flight checks. */
+    /** The allowance for the pre-flight checks. Stored durations count from the approval, and so exclude them. */
     private static final Duration CHECKS = Duration.ofSeconds(30);
 
-    /** Returns the waiting turns that have begun before, that no earlier tier holds up, or that can wait no longer. */
+    /**
+     * Returns the waiting turns that begin now: repeated turns, turns whose earlier tiers have finished, and turns for
+     * which the battery leaves no more time to wait.
+     */
     List<TurnProgress> due(Series series, Instant now) {
         return series.turns(TurnState.WAITING).stream()
                 .filter(turn -> turn.attempt() > 0 || !isHeld(series, turn) || isLate(series, turn, now))

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges what the children of a series have found. What differs only in its subject is shown once, with all its
- * subjects. No warning is dropped, since the approval covers each child's. Pure.
+ * Merges the findings and checks of a series' child plans. Entries that differ only in their subject are shown once,
+ * with all subjects. No warning is dropped, because approving the series accepts them all. Pure.
  */
 final class MergedFindings {
 
@@ -33,7 +33,7 @@ final class MergedFindings {
         this.children = children;
     }
 
-    /** Where one and the same thing was found. */
+    /** A finding or check result, with all the subjects for which it was reported. */
     private final class Places<T> {
 
         private final T first;
@@ -52,7 +52,10 @@ final class MergedFindings {
             }
         }
 
-        /** What only some children say about the cluster depends on their nodes, so it names their turns. */
+        /**
+         * Lists the subjects. A finding about the cluster that only some children report depends on their nodes, so it
+         * names their turns instead of the cluster.
+         */
         String subject() {
             Set<String> all = new LinkedHashSet<>(
                     turnsAboutCluster.size() == children.size() ? Set.of(cluster) : turnsAboutCluster);
@@ -88,7 +91,10 @@ final class MergedFindings {
         return merged;
     }
 
-    /** Results merge only if they have the same effect. A check that could not be sent has another. */
+    /**
+     * Includes the severity settings, so that only results with the same effect are merged. A check that could not be
+     * sent has different settings.
+     */
     private static String idOf(RecordedCheck check) {
         return "%s%s/%s/%s"
                 .formatted(

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the steps of all children once. Steps that differ only in the child's own nodes are the same. A step that only
- * some children have keeps its place, and names them. Pure.
+ * Merges the steps of a series' child plans into one list. Steps that differ only in the child's own nodes are listed
+ * once. A step that only some children have keeps its position, and names their turns. Pure.
  */
 final class MergedSteps {
 
@@ -29,7 +29,7 @@ final class MergedSteps {
 
     private MergedSteps() {}
 
-    /** @param repetition tells a step from the same one earlier in its child */
+    /** @param repetition distinguishes identical steps in one child plan, counted from 1 */
     private record Key(PlanRow row, int repetition) {}
 
     /** A step in a linked list, into which later children insert their own. */
@@ -128,7 +128,7 @@ final class MergedSteps {
         return row.placedAt(order);
     }
 
-    /** Replaces whole names only, and several in a row as one. */
+    /** Returns a function that replaces whole node names with {@link #OWN}. A list of names is replaced as one. */
     private static UnaryOperator<String> withoutNames(List<String> nodes) {
         String name = nodes.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")(?![\\w-]|\\.\\w)"));
         Pattern names = Pattern.compile("(?<![\\w.-])%s(?:(?:, ?| )%s)*".formatted(name, name));

@@ -8,11 +8,11 @@ import java.time.Instant;
 enum Move {
     /** Waits for the children of the running turns. */
     FOLLOW,
-    /** Has a person decide about the failed turn. */
+    /** Asks a person what to do about the failed turn. */
     ASK,
     /** Ends, because no turn is waiting. */
     END,
-    /** Ends, because no turn may begin any more. */
+    /** Ends, because the next turn would begin after {@code notAfter}. */
     END_LATE,
     /** Waits for a person to resume it. */
     PAUSE,

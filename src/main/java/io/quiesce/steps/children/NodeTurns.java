@@ -96,7 +96,7 @@ final class NodeTurns {
                 findings);
     }
 
-    /** A node with an open change needs its turn, with or without a reboot. */
+    /** Returns the nodes without open changes. The others need their turn even if they need no reboot. */
     private List<String> withoutOpenChanges(String cluster, Set<String> names) {
         Set<String> unfinished =
                 changes.of(cluster).stream().map(OpenChange::node).collect(Collectors.toSet());
@@ -118,7 +118,10 @@ final class NodeTurns {
         return scope.refusal(order.nodes()).map(why -> Finding.blocks(runbook, SeriesCode.INVALID_NODES, why));
     }
 
-    /** A role may reach beyond the series. A node that a person has named must not be dropped in silence. */
+    /**
+     * Blocks the plan if {@code onlyNodes} names a node outside the series, so that it is not silently dropped. A role
+     * may include such nodes.
+     */
     private static Optional<Finding> foreignNodes(RunScope scope, SeriesOrder order, SeriesOptions options) {
         Set<String> ofSeries = Set.copyOf(scope.selectedNodes(order.nodes()));
         List<String> foreign = options.onlyNodes().stream()

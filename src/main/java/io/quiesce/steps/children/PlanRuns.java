@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PlanRuns {
 
-    /** Their checks often ask the same node, and other runs need worker threads too. */
+    /** Limits the concurrent plan-only runs: they often probe the same node, and other runs need threads too. */
     static final int AT_ONCE = 4;
 
     private final SeriesStore store;
@@ -57,8 +57,8 @@ final class PlanRuns {
     }
 
     /**
-     * Starts further runs, and returns whether any is active. Starts none once a turn has no plan: the series is
-     * blocked then, and each further run might only wait for the same timeout.
+     * Starts the next plan-only runs, and returns whether any is active. Once planning has failed for one turn, no more
+     * are started: the series is blocked anyway, and each further run might wait for the same timeout.
      */
     boolean advance(StepContext context) {
         Series series = withTurnsToPlan(context.runId());
@@ -161,7 +161,7 @@ final class PlanRuns {
         return findings;
     }
 
-    /** Returns the plans that there are, in the order of their turns. */
+    /** Returns the available child plans, in the order of their turns. */
     List<ChildPlan> plans(Series series) {
         return series.turns().stream()
                 .flatMap(turn -> turn.turn().hasOwnPlan()

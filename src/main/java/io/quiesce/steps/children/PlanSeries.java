@@ -148,7 +148,7 @@ final class PlanSeries implements ComposedSurvey {
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    /** Lists the turns once for each piece of work, however many rounds that takes. */
+    /** Lists and stores the turns. Later rounds of the same work item keep that list. */
     private void listTurns(StepContext context, SeriesOrder order) {
         Optional<Series> stored = store.withTurnsToPlan(context.runId(), 1);
         if (stored.filter(series -> series.begunAt() != null).isPresent()) {

@@ -8,7 +8,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.children.SeriesOrder.Tiers;
 import org.springframework.stereotype.Component;
 
-/** Gives {@link PlanSeries} the clusters of a site as its turns. */
+/** Plans the run of a site as a series with one turn for each cluster; see {@link PlanSeries}. */
 @Described(
         name = "Plan site",
         internal = true,

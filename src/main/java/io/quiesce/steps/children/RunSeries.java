@@ -43,7 +43,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class RunSeries implements Step {
 
-    /** The end of a child wakes the step at once. The poll finds a wake-up that was missed, and people's requests. */
+    /** The end of a child wakes the step at once. The poll catches missed wake-ups, and requests such as a pause. */
     static final Duration POLL = Duration.ofSeconds(1);
 
     private final SeriesStore store;
@@ -102,7 +102,10 @@ final class RunSeries implements Step {
         return move(context, series);
     }
 
-    /** Most rounds only wait, and need not read every turn. In a site, another child of the tier may still have to start. */
+    /**
+     * Lets most rounds return without loading every turn. Never true for a site, where another cluster of the tier may
+     * still have to be started.
+     */
     private boolean waitsForItsOnlyChild(StepContext context) {
         return inventory.site(context.lease().cluster()).isEmpty()
                 && !childRuns.activeIds(context.runId()).isEmpty();

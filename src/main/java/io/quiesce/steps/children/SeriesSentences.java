@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a series tells people. Pure. */
+/** Builds the texts of a series for its plan, progress and failures. Pure. */
 final class SeriesSentences {
 
     private static final int MAX_NAMED = 10;
@@ -37,7 +37,7 @@ final class SeriesSentences {
                         patches ? ", patched first" : "");
     }
 
-    /** Says in which order and at which pace the turns go. There must be one. */
+    /** Describes the order and the pace of the turns, which must not be empty. */
     static String order(List<Turn> turns, Pace pace) {
         List<String> sentences = new ArrayList<>();
         sentences.add(turns.stream().map(SeriesSentences::turn).collect(Collectors.joining(", ", "Order: ", ".")));
@@ -75,7 +75,7 @@ final class SeriesSentences {
                                 .orElse(""));
     }
 
-    /** Says how a run ended, with the last words of the people who decided in it. */
+    /** Describes how a run ended, and quotes the comment of its last decision. */
     static String howItEnded(Optional<String> ending, List<RecordedDecision> lastDecision) {
         String comment = lastDecision.stream()
                 .filter(decision ->

@@ -15,7 +15,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the plans of a site's clusters side by side. Two clusters may have the same node names. Pure. */
+/**
+ * Combines the plans of a site's clusters. Node names get their cluster as a prefix, because they need not be unique
+ * across clusters. Pure.
+ */
 final class SitePlan {
 
     private SitePlan() {}

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** What a round of a site does beyond that of any series: for clusters that are busy or off, and on battery. */
+/** The site-specific part of {@link RunSeries}: handles locked or powered-off clusters, and power failures. */
 @Component
 final class SiteRound {
 
@@ -57,7 +57,7 @@ final class SiteRound {
         this.inventory = inventory;
     }
 
-    /** Locks the clusters that have become free, and with go-on begins the turns that are due. */
+    /** Locks the clusters that have become free. Under the {@code go-on} policy, also begins the turns that are due. */
     void prepare(StepContext context, Series whole) {
         Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
@@ -76,7 +76,10 @@ final class SiteRound {
         }
     }
 
-    /** Such a cluster holds up no other, just as if it had been silent when its turn came. */
+    /**
+     * Whether the turn's run has left out all of its hosts. Such a cluster does not delay later tiers, just like one
+     * that was unreachable when its turn came.
+     */
     private boolean hasLostAllHosts(TurnProgress turn) {
         return turn.state() == TurnState.RUNNING
                 && Optional.ofNullable(turn.child())
@@ -94,13 +97,16 @@ final class SiteRound {
         }
     }
 
-    /** Whether a turn still waits for its last moment. A question of the site would keep it from beginning. */
+    /**
+     * Whether a waiting turn may still be started by {@link LastMoment}. The site must not ask about a failure
+     * meanwhile, because no turn begins while the question is open.
+     */
     boolean awaitsLastMoment(StepContext context, Series series) {
         return series.first(TurnState.WAITING).isPresent()
                 && lastMoment(context, series).map(LastMoment::batteryEnds).isPresent();
     }
 
-    /** Returns empty unless the site goes down with go-on. */
+    /** Returns empty unless the site is shut down under the {@code go-on} policy. */
     private Optional<LastMoment> lastMoment(StepContext context, Series series) {
         if (!battery.goesOn(context.runId())) {
             return Optional.empty();
@@ -113,12 +119,15 @@ final class SiteRound {
         return Optional.of(new LastMoment(ends.orElse(null), durations));
     }
 
-    /** Whether another run still has the cluster of this turn. */
+    /** Whether the site has yet to obtain this cluster's lock from another run. */
     boolean isBusy(StepContext context, TurnProgress turn) {
         return !turn.turn().hasOwnPlan() && !turns.holds(context, turn.name());
     }
 
-    /** Ends a turn without a run if its cluster is off, or with go-on if it is silent. Returns whether it has. */
+    /**
+     * Ends a turn without a child run, and returns whether it did. A cluster that is proved off counts as done. Under
+     * the {@code go-on} policy, an unreachable cluster is skipped.
+     */
     boolean endsWithoutRun(StepContext context, TurnProgress turn) {
         Optional<List<Sighting>> silent = turns.ifAllSilent(context, turn.turn());
         if (silent.isEmpty()) {
@@ -129,7 +138,7 @@ final class SiteRound {
             store.finish(context.runId(), turn.name());
             return true;
         }
-        // a live node may miss one probe
+        // probe a second time, because a live node may miss one probe
         boolean isLeftOut = battery.goesOn(context.runId())
                 && turns.ifAllSilent(context, turn.turn()).isPresent();
         if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {

@@ -100,7 +100,11 @@ final class SiteTurns {
         return new Listing(order.runbook(), turns, List.of(), findings);
     }
 
-    /** With go-on no cluster waits for the checks of another. Nor does the site for a cluster that is still busy. */
+    /**
+     * Returns why a cluster is planned only when its turn comes; empty if it is planned now. That applies if it is
+     * locked by another run or already off. It always applies under the {@code go-on} policy, so that no cluster waits
+     * for the checks of another.
+     */
     private Optional<Finding> whyLate(StepContext context, Turn turn) {
         boolean isBusy = leases.ofRunIfAny(context.runId()).isPresent() && !holds(context, turn.name());
         if (isBusy || battery.goesOn(context.runId())) {
@@ -111,7 +115,7 @@ final class SiteTurns {
                 : Optional.empty();
     }
 
-    /** Without a plan of its own, nothing else would name the cluster's open changes. */
+    /** Reports the open changes of a cluster that is planned late. The site's plan would not show them otherwise. */
     private Optional<Finding> stillInEffect(String cluster) {
         List<String> texts = Stream.concat(changes.of(cluster).stream(), changes.hidden(cluster).stream())
                 .map(OpenChange::text)
@@ -146,7 +150,7 @@ final class SiteTurns {
             return Optional.of(Finding.needsConsent(cluster.name(), SiteCode.LEFT_OUT));
         }
         if (!starts.isDeployed(runbook)) {
-            // a warning that never goes away would hide each new one from a scheduled readiness check
+            // only a note in a scheduled readiness check, where a permanent warning would hide new ones
             FindingSeverity severity =
                     lease.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
             return Optional.of(

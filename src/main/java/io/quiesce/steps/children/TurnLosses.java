@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Tracks the losses that the final checks of a series have found, so that it pauses once for each. Thread-safe. */
+/** Pauses a series once for each turn whose final check found a loss, such as a stopped service. Thread-safe. */
 @Component
 final class TurnLosses {
 
-    /** No placeholder can have this name. */
+    /** A key in {@link RunValues}. Its spaces keep it apart from placeholder names. */
     private static final String TOLD = "run whose loss has paused the series";
 
     private static final int MAX_NAMED = 3;
@@ -31,7 +31,7 @@ final class TurnLosses {
         this.values = values;
     }
 
-    /** A site goes on, because its later tiers should not stay off for a warning. */
+    /** Never true for a site, whose later tiers should not stay off because of a warning. */
     boolean needsPause(Series series) {
         return !series.ofSite()
                 && !sentence(series).isEmpty()
@@ -43,7 +43,7 @@ final class TurnLosses {
         lastDone(series).ifPresent(child -> values.keep(series.runId(), TOLD, List.of(child.id())));
     }
 
-    /** Names the losses of the turn that was done last, with a blank after it; empty if it had none. */
+    /** Describes the losses of the latest completed turn, with a trailing space; empty if it had none. */
     String sentence(Series series) {
         return lastDone(series)
                 .map(child -> {

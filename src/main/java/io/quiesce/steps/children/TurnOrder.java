@@ -15,10 +15,10 @@ final class TurnOrder {
     private TurnOrder() {}
 
     /**
-     * Keeps the order of the nodes, but moves each turn with a node of {@code last} to the end. A batch stands where
-     * its first node does.
+     * Groups the nodes into turns in their given order, and moves turns with a node of {@code last} to the end. A batch
+     * takes the position of its first node.
      *
-     * @param batchBy a fact that none of the nodes {@linkplain #lacks lacks}
+     * @param batchBy the inventory fact to group by, such as the rack; every node must have exactly one value for it
      * @param last why a node goes last, by its name
      */
     static List<Turn> of(List<Node> nodes, Optional<String> batchBy, Map<String, String> last) {
@@ -35,7 +35,7 @@ final class TurnOrder {
                 .toList();
     }
 
-    /** Whether the node's batch cannot be told from this fact. */
+    /** Whether the node has no single value for the fact, and so cannot be assigned to a batch. */
     static boolean lacks(Node node, String fact) {
         return values(node, fact).size() != 1;
     }

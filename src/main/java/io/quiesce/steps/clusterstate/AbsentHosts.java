@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** The hosts that did not answer <i>Check hosts</i>. Later checks spare them, so a dead host costs one timeout in all. */
+/**
+ * Stores which hosts did not answer <i>Check hosts</i>. Later checks skip them, so a dead host costs only one timeout.
+ */
 @Component
 public final class AbsentHosts {
 
     private static final String OFF = "hostsOff";
 
-    /** No placeholder can have this name. */
+    /** A key in {@link RunValues}. Its spaces keep it apart from placeholder names. */
     private static final String SHUT_DOWN = "hosts that are shut down as planned";
 
     private final RunValues values;
@@ -49,7 +51,7 @@ public final class AbsentHosts {
         return !off(context).containsAll(values.kept(context.runId(), SkippedHosts.ABSENT));
     }
 
-    /** Returns the other hosts, in the order of the inventory. Without <i>Check hosts</i> that is all. */
+    /** Returns the hosts that answered, in inventory order; all hosts if <i>Check hosts</i> has not run. */
     public List<String> answering(StepContext context) {
         List<String> absent = values.kept(context.runId(), SkippedHosts.ABSENT);
         return context.cluster().nodeNames().stream()

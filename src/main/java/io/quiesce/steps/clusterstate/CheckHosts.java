@@ -69,7 +69,7 @@ final class CheckHosts implements Step {
             OpenChangeProbe openChanges,
             RebootCensus reboots) {
         this.openChanges = openChanges;
-        // the sightings are stored after the verdict, which is stricter about "off" than the probe
+        // no listener: this step stores the states itself, because it is stricter about "off" than the probe
         this.probe = new PresenceProbe(everywhere, inventory, (target, presence) -> {});
         this.seen = seen;
         this.absent = absent;
@@ -90,7 +90,8 @@ final class CheckHosts implements Step {
                 serving.isEmpty() ? cluster.nodeNames() : serving,
                 RestartRemedy.of(context),
                 context.inputs().getOrDefault("startNode", ""));
-        // an answer is stored as it arrives; storing it again now could hide a shutdown that a run has seen since
+        // Answering hosts were stored when they answered. Storing them again could overwrite a shutdown that another
+        // run has recorded since.
         Stream.concat(hosts.off().stream(), hosts.silent().stream())
                 .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
         absent.keep(context.runId(), hosts.off(), hosts.silent());
@@ -103,7 +104,7 @@ final class CheckHosts implements Step {
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));
     }
 
-    /** Asks again where an open connection failed, as the first one does after a reboot. */
+    /** Probes all hosts, and retries where an open connection failed. The first command after a reboot does that. */
     private Map<String, Sighting> sightings(StepContext context) {
         Map<Target, Sighting> first = probe.ask(RunScope.allTargets(context.cluster()), context.runner());
         Map<String, Sighting> sightings = new HashMap<>();

@@ -67,7 +67,10 @@ record HostResults(
                 .toList();
     }
 
-    /** A host that is silent, or that failed by itself, makes it an outage. */
+    /**
+     * Whether runs have shut down all data hosts. A silent host, or a data host that went off by itself, means an
+     * outage instead.
+     */
     boolean isShutDownAsPlanned() {
         return silent().isEmpty() && off().containsAll(serving) && shutDown.containsAll(serving);
     }
@@ -102,7 +105,7 @@ record HostResults(
         CheckReport report = new CheckReport(SSH, cluster).advice("Check power, network and the SSH login.");
         silent.forEach(host ->
                 report.node(host, "no answer").line(host + ": " + sighting(host).silence()));
-        // a start helps only a host that may be off
+        // offer a power-on only for hosts that may be off
         List<String> mayBeOff = silent.stream()
                 .filter(host -> sighting(host).isDownByNetworkAlone())
                 .toList();

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RebootCensus {
 
-    /** No placeholder can have these names. */
+    /** Keys in {@link RunValues}. Their spaces keep them apart from placeholder names. */
     private static final String ASKED = "hosts with a needed line";
 
     private static final String NEEDED = "hosts that need a reboot";

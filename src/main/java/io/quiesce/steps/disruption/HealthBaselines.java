@@ -8,7 +8,10 @@ import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Stores how healthy the other hosts were once the drain of a group had taken effect. Thread-safe. */
+/**
+ * Stores the health of the other hosts just after a group of nodes was drained. Later checks compare with it, so that
+ * the drain itself does not count as a problem. Thread-safe.
+ */
 @Component
 final class HealthBaselines {
 
@@ -18,7 +21,7 @@ final class HealthBaselines {
         this.values = values;
     }
 
-    /** Returns none until they are saved. */
+    /** Returns an empty list if no baseline has been saved for the group. */
     List<CheckResult> find(String runId, List<String> group) {
         return values.kept(runId, key(group)).stream()
                 .map(json -> Json.read("the health of a host", json, CheckResult.class))
@@ -35,7 +38,7 @@ final class HealthBaselines {
                                 .formatted(result.subject(), result.sentence())));
     }
 
-    /** No placeholder can have this name. */
+    /** The spaces keep the key apart from placeholder names. */
     private static String key(List<String> group) {
         return "health without " + String.join(",", group);
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a host that stays in service has answered.
+ * The probed state of a host that stays in service while others are taken down.
  *
  * @param silence why it does not answer; empty if it does
  * @param running the applications that were seen running on it

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Says which of the hosts that stay are out of service by Quiesce's own records, in any stack. Pure.
+ * Uses the open changes to tell which of the remaining hosts are already out of service, in any stack. Pure.
  *
- * @param others all hosts that stay
+ * @param others all hosts that the run is not taking down
  * @param open what other runs have changed on these hosts and not put back
  */
 record HostsInService(String cluster, List<String> others, List<OpenChange> open) {
 
-    /** A host serves although its patch has failed. The plan of its own reboot warns of that. */
+    /** Ignores failed patches: such a host is still in service, and the plan of its own reboot warns about it. */
     HostsInService {
         open = open.stream()
                 .filter(change -> !change.is(OpenChange.FAILED_PATCH))

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Puts the question to the cluster's stack, and polls a "no" for a while before a person is asked. */
+/** Asks the cluster's stack whether it can spare nodes. A refusal is polled for a while before the step fails. */
 @Component
 final class LiveMayStop implements MayStop {
 
@@ -149,7 +149,10 @@ final class LiveMayStop implements MayStop {
         return Optional.of(waitOrRefuse(context, step, nodes, obstacles));
     }
 
-    /** The output of the going nodes does not count, because they may be drained already. */
+    /**
+     * Polls again or fails. Unreadable output cuts the wait short, unless it comes from the nodes that are going down,
+     * which may be drained already.
+     */
     private Outcome waitOrRefuse(StepContext context, String step, List<String> nodes, StopObstacles obstacles) {
         FailureReason reason = javaStack(RunScope.of(context))
                 .map(stack -> stack.failureReasonOf(obstacles.findings()))
@@ -175,7 +178,7 @@ final class LiveMayStop implements MayStop {
         return pollOr(context, patience, awaited, () -> refusal(context, reason, step, nodes, why));
     }
 
-    /** Each pause is half as long as the wait so far, since a stack may ask all its nodes. */
+    /** Polls until the timeout, then refuses. Pauses grow to half the time waited, as a poll may probe every node. */
     private Outcome pollOr(StepContext context, Duration patience, List<String> awaited, Supplier<Outcome> refusal) {
         if (context.waited().compareTo(patience) >= 0) {
             return refusal.get();
@@ -242,7 +245,7 @@ final class LiveMayStop implements MayStop {
         return new StopObstacles(findings, ofStack.unreadable(), ofStack.isTransient());
     }
 
-    /** Any change counts, because a user's diagram need not mark the one that drains. */
+    /** Any change on these nodes counts as the start of the drain, because a user's diagram need not mark its drain. */
     private boolean isDrainBegun(StepContext context, Outages outages, List<String> group) {
         Set<String> nodes = new HashSet<>(outages.drainedThrough(group));
         nodes.addAll(values.drained(context.runId()));

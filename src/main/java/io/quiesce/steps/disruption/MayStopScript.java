@@ -81,8 +81,9 @@ final class MayStopScript {
     }
 
     /**
-     * Returns the nodes to ask, the going ones last. A client may belong to another cluster too, so they are those
-     * that answer the runbook's other scripts for the cluster, unless all of these go.
+     * Returns the nodes that may run the script, with those going down last. It uses the nodes that run the runbook's
+     * other cluster-wide scripts, because a client might answer for a different cluster. If all of those are going
+     * down, it uses every node.
      */
     static List<String> candidates(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
         List<String> drawn = acts.stream()

@@ -10,11 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Picks the few hosts that are asked before others go, so that a turn costs the same in a cluster of any size. Pure.
+ * Picks a few hosts to probe before others are taken down, so that the cost of a turn does not grow with the cluster.
+ * Pure.
  *
- * @param order all hosts that the run may rely on, in the order of their turns; it includes those that go
- * @param done the hosts whose turn has ended well
- * @param sharing the hosts on which an application of the going ones may run
+ * @param order all hosts that the run may rely on, in the order of their turns, including those going down
+ * @param done the hosts whose turn has succeeded
+ * @param sharing the hosts that may run an application of the hosts going down
  */
 public record Neighbours(List<String> order, Set<String> done, Set<String> sharing) {
 
@@ -23,7 +24,10 @@ public record Neighbours(List<String> order, Set<String> done, Set<String> shari
     private static final int MAX_BEFORE = 3;
     private static final int MAX_AFTER = 1;
 
-    /** Returns the hosts that had their turn last, the next one, those that share an application, and then others. */
+    /**
+     * Picks up to {@link #MAX} hosts, in this order: those of the latest turns, the next host, those that share an
+     * application, and any others.
+     */
     public List<String> around(Collection<String> going) {
         List<String> before = before(going);
         List<String> after = order.stream()
@@ -42,7 +46,7 @@ public record Neighbours(List<String> order, Set<String> done, Set<String> shari
                 .toList();
     }
 
-    /** Returns the hosts that were done last, the latest first. */
+    /** Returns the hosts whose turns succeeded most recently, the latest first. */
     List<String> doneBefore(Collection<String> going) {
         return before(going).stream().filter(done::contains).limit(MAX).toList();
     }
@@ -51,7 +55,7 @@ public record Neighbours(List<String> order, Set<String> done, Set<String> shari
         List<String> before = new ArrayList<>(
                 order.stream().takeWhile(node -> !going.contains(node)).toList());
         Collections.reverse(before);
-        // a host that is retried or requeued has its turn after those behind it
+        // after a retry or requeue, hosts that come later in the order may be done already
         order.stream()
                 .filter(node -> done.contains(node) && !going.contains(node) && !before.contains(node))
                 .forEach(node -> before.add(0, node));

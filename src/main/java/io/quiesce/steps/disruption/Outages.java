@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads from a diagram which nodes are out of service together, and whether that is the end of the cluster's work. Pure.
+ * Derives from a diagram which nodes are out of service together, and whether that shuts down the whole cluster. Pure.
  *
  * @param shutdownOfStack the steps of the stack's own shutdown; none if it has no such runbook
  */
@@ -36,7 +36,10 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
         return powerOffs(acts).flatMap(act -> nodesOf(act).stream()).distinct().toList();
     }
 
-    /** A step may have work left on only some nodes of its batch. The others are drained all the same. */
+    /**
+     * Returns the smallest group that contains these nodes. A step may have work left on only part of its batch, but
+     * the rest of the batch is drained too.
+     */
     List<String> groupOf(List<String> nodes) {
         return groups().stream()
                 .filter(group -> group.containsAll(nodes))
@@ -44,7 +47,7 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
                 .orElse(nodes);
     }
 
-    /** Returns the nodes on which a change may drain the group: its own, and for example a load balancer. */
+    /** Returns the nodes on which a change may drain the group: its members, and others such as a load balancer. */
     Set<String> drainedThrough(List<String> group) {
         Set<String> nodes = new LinkedHashSet<>(group);
         acts.stream()
@@ -53,7 +56,7 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
         return nodes;
     }
 
-    /** Whether a disruption belongs to the end of the whole cluster's work, which has preconditions of its own. */
+    /** Whether the group goes down as part of a shutdown of the whole cluster, which has its own preconditions. */
     boolean isWholeShutdown(Collection<String> group) {
         if (scope.lease().settings().containsKey(NodeSelector.NODE)) {
             return false;
@@ -78,7 +81,10 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
                 && powerOffs(acts).noneMatch(act -> outAfter(act).containsAll(servers));
     }
 
-    /** A shutdown may leave clients on, and a copy from an earlier release lacks the optional roles. */
+    /**
+     * Returns the nodes that a whole shutdown must power off. That need not be all: a shutdown may leave clients on,
+     * and a runbook copied from an earlier release lacks the optional roles.
+     */
     private List<String> serversOf(List<DrawnAct> shutdown) {
         List<String> servers = powerOffs(shutdown)
                 .flatMap(act -> scope.remainingNodes(NodeSelector.withoutOptional(act.input("nodes"))).stream())
@@ -86,7 +92,10 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
         return servers.isEmpty() ? scope.remainingNodes(NodeSelector.ALL) : servers;
     }
 
-    /** An earlier step counts only if each run that reaches this one has passed it. */
+    /**
+     * Returns the nodes that are out of service after this action. An earlier power-off or power-on counts only if it
+     * lies on every path to the action.
+     */
     private List<String> outAfter(DrawnAct act) {
         Set<String> out = new LinkedHashSet<>();
         for (DrawnAct earlier : acts.subList(0, acts.indexOf(act))) {

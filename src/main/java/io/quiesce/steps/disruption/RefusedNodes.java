@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Remembers which nodes a run was refused, so that the answer to the refusal counts to its end. Thread-safe. */
+/**
+ * Records which nodes a run was not allowed to take down, so that a person's answer to that refusal applies for the
+ * rest of the run. Thread-safe.
+ */
 @Component
 public final class RefusedNodes {
 
@@ -27,7 +30,10 @@ public final class RefusedNodes {
         this.decisions = decisions;
     }
 
-    /** A skip is final. Otherwise a retry at a later step would take the node down without the step that was skipped. */
+    /**
+     * Records a refusal, but never overwrites one that was answered with a skip. Otherwise a retry at a later step
+     * would take the node down without the skipped step.
+     */
     void keep(StepContext context, List<String> going) {
         going.stream()
                 .filter(node -> !wasSkipped(context.runId(), node))
@@ -51,7 +57,7 @@ public final class RefusedNodes {
                 .isPresent();
     }
 
-    /** Whether a person has retried a step that was refused for the power failure of this time. */
+    /** Whether a person has retried a step that was refused because of the power failure that began at this time. */
     boolean isBatteryOverruled(String runId, Instant failure) {
         return values.failedTry(runId, FOR_BATTERY)
                 .filter(refusal -> !refusal.at().isBefore(failure) && isAnswered(runId, refusal, Decision.RETRY))

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The default answer, for plain hosts: nothing may have got worse on the hosts that stay. Each problem is a result with
- * its objects, so an approver's consent covers just what was shown. Pure.
+ * The default rule for whether a cluster can spare nodes: nothing may have got worse on the remaining hosts. Each
+ * problem names its objects, so that an approval covers only what was shown. Pure.
  *
- * @param hosts those that were asked
+ * @param hosts the remaining hosts that were probed
  * @param planned the hosts on which each application ran when the plan was made
  */
 record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<String>> planned) {
@@ -51,7 +51,7 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
         return problems;
     }
 
-    /** Returns a warning for each application that ran on the going hosts, and runs on none of the others. */
+    /** Returns a warning for each application that ran on the hosts going down, and runs on no probed host. */
     List<CheckResult> onlyCopies(Collection<String> going) {
         return planned.entrySet().stream()
                 .filter(each -> !Collections.disjoint(each.getValue(), going))
@@ -83,9 +83,10 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
     }
 
     /**
-     * Returns the hosts without the health results that the run's own drain may have caused.
+     * Returns a copy that keeps only the health results that are worse than the baseline. The run's own drain may have
+     * caused the others.
      *
-     * @param baseline their health once the drain had taken effect. Without a result here, a host cannot be compared
+     * @param baseline the health just after the drain. The health of a host without a baseline is ignored
      */
     RemainingHosts afterDrain(List<CheckResult> baseline) {
         List<HostState> judged = hosts.stream()
@@ -102,7 +103,7 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
         return baseline.stream().anyMatch(then -> then.subject().equals(now.subject()) && !then.covers(now));
     }
 
-    /** Returns the findings that let a later question tell what has stopped since. */
+    /** Records the running applications as findings, so that a later check can tell which have stopped since. */
     List<Finding> seenRunning() {
         return hosts.stream()
                 .flatMap(host -> host.running().stream()

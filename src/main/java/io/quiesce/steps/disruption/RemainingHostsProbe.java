@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Asks the hosts around those that go, and recalls what ran on them when the plans were made. Thread-safe. */
+/** Probes the hosts that stay in service, and looks up what ran on them when the plans were made. Thread-safe. */
 @Component
 final class RemainingHostsProbe {
 
@@ -63,12 +63,14 @@ final class RemainingHostsProbe {
         return ask(context, going, found, true);
     }
 
-    /** Asks only the hosts that the run's series has finished, and leaves their health to the stack. */
+    /** Probes only the hosts whose turn in the series is done. The stack's script judges their health. */
     RemainingHosts done(StepContext context, Collection<String> going) {
         return ask(context, going, List.of(), false);
     }
 
-    /** Asks only the hosts that have an open change, which somebody may have put back by hand. */
+    /**
+     * Finds the open changes on the other hosts. Probes those hosts first, as a change may have been undone by hand.
+     */
     HostsInService inService(StepContext context, Collection<String> going) {
         List<String> others = RunScope.of(context).remainingNodes("all").stream()
                 .filter(not(going::contains))
@@ -92,7 +94,10 @@ final class RemainingHostsProbe {
                 .toList();
     }
 
-    /** The plan of a series counts on its earlier turns. If one of them fails, nobody has accepted what it leaves. */
+    /**
+     * While a series is planned, returns the nodes of the earlier turns, whose open changes should be undone by then.
+     * The plan does not show these changes, so they are not accepted if such a turn fails.
+     */
     private List<String> putBackByThen(String runId, Collection<String> going) {
         return nodesOf(children
                 .of(runId)
@@ -122,7 +127,10 @@ final class RemainingHostsProbe {
         return new RemainingHosts(scope.cluster().name(), hosts, planned(scope, going, earlier));
     }
 
-    /** Leaves out what the run itself has halted on other hosts, and what it was told not to rely on. */
+    /**
+     * Returns where each application is expected to run. Excludes applications that are left out, and those that this
+     * run has stopped on other hosts.
+     */
     private Map<String, Set<String>> planned(RunScope scope, Collection<String> going, List<Finding> findings) {
         Set<String> halted = new HashSet<>(values.drained(scope.lease().runId()));
         if (halted.containsAll(scope.remainingNodes("all"))) {

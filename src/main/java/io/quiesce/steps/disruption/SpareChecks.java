@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers the question in the form of checks; for a stack in Java, only as far as it is about open changes. The plan
- * shows them, and a warning that its approver has accepted no longer counts. Thread-safe.
+ * Checks whether the cluster can spare nodes. The plan shows the results, and a warning that the approver has accepted
+ * no longer counts. For a stack written in Java, only the open changes are checked here. Thread-safe.
  */
 @Component
 final class SpareChecks {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Begins the id of each check that is kept here. */
+    /** The prefix of the ids of these checks. */
     private static final String ID = "may-stop/";
 
     /** Quiesce knows nothing of the data on plain hosts, so an approver may accept whatever is found. */
@@ -61,7 +61,7 @@ final class SpareChecks {
     }
 
     /**
-     * Keeps the checks for the plan, and returns where applications were seen running.
+     * Runs the checks and stores them for the plan. Returns findings that say where applications were running.
      *
      * @param groups the nodes that go together, for each disruption of the runbook
      */
@@ -69,7 +69,7 @@ final class SpareChecks {
         List<RecordedCheck> checks = new ArrayList<>();
         List<Finding> running = new ArrayList<>();
         for (List<String> going : groups) {
-            // the plan of a series shows the checks of its turns as one, by their id
+            // the plan of a series merges the checks of its turns by id
             String id = ID + groups.indexOf(going);
             Optional<RecordedCheck> ofScript = ofScript(context, id, going);
             RemainingHosts hosts =
@@ -89,7 +89,7 @@ final class SpareChecks {
         return running;
     }
 
-    /** Like {@link #plan}, for a stack that asks its hosts by itself. */
+    /** Like {@link #plan}, but checks only the open changes. A stack written in Java probes its hosts itself. */
     void planOpenChanges(StepContext context, List<List<String>> groups) {
         List<CheckResult> problems = groups.stream()
                 .flatMap(going -> outOfService(context, going, List.of()).stream())
@@ -112,7 +112,7 @@ final class SpareChecks {
         return unaccepted(ofHosts(context, ID, probe.inService(context, going).problems()), approved);
     }
 
-    /** Whether the answer depends on the health of other hosts, and has nothing to compare that with yet. */
+    /** Whether the health checks of the other hosts apply, and no baseline has been saved for them yet. */
     boolean lacksBaseline(StepContext context, List<String> going) {
         RunScope scope = RunScope.of(context);
         return scope.remainingNodes("all").stream()
@@ -124,10 +124,10 @@ final class SpareChecks {
     }
 
     /**
-     * Asks now, and returns what speaks against the disruption and was not accepted.
+     * Runs the checks now, and returns the problems that the approver has not accepted.
      *
-     * @param isDrainBegun whether the health of the other hosts may show a change of this run
-     * @param takesBaseline whether that health is what later questions compare with, provided that nothing else is wrong
+     * @param isDrainBegun whether this run may already have affected the health of the other hosts
+     * @param takesBaseline whether to save that health as the baseline, provided that nothing else is wrong
      */
     StopObstacles obstacles(
             StepContext context,
@@ -147,7 +147,7 @@ final class SpareChecks {
                 context, going, approved.map(StoredPlan::findings).orElse(List.of()));
         RemainingHosts judged = isDrainBegun ? hosts.afterDrain(baselines.find(context.runId(), going)) : hosts;
         List<CheckResult> problems = new ArrayList<>(judged.problems());
-        // a plan of an earlier release had no such warning that its approver could have accepted
+        // plans of earlier releases lack this warning, so their approver could not accept it
         if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
             problems.addAll(hosts.onlyCopies(going));
         }
@@ -165,7 +165,10 @@ final class SpareChecks {
                 .toList();
     }
 
-    /** The approver of such a series saw which applications stop, but not as a warning. */
+    /**
+     * Whether an earlier release planned the run's series. Its approver saw which applications stop, but not as a
+     * warning that could be accepted.
+     */
     private boolean isTurnOfOlderSeries(String runId) {
         return children.of(runId)
                 .map(ChildRun::planned)

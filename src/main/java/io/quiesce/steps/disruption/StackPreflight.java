@@ -46,7 +46,11 @@ final class StackPreflight {
         this.battery = battery;
     }
 
-    /** @param worst a cluster in trouble can still be shut down, so nothing blocks a shutdown */
+    /**
+     * A reboot or shutdown to check for.
+     *
+     * @param worst the maximum severity. Nothing blocks a shutdown, which must work on an unhealthy cluster too
+     */
     private record Occasion(String arguments, List<String> going, FindingSeverity worst) {}
 
     /** @param groups the nodes that go together while the cluster keeps working */
@@ -67,7 +71,7 @@ final class StackPreflight {
         List<RecordedCheck> checks = new ArrayList<>();
         for (Occasion occasion : occasions) {
             for (Preflight check : listed) {
-                // the plan of a series shows the checks of its turns as one, by their id
+                // the plan of a series merges the checks of its turns by id
                 String id = ID + occasions.indexOf(occasion) + "/" + check.name();
                 checks.add(run(context, outages, id, check, occasion));
             }
@@ -105,7 +109,7 @@ final class StackPreflight {
                         .toList());
     }
 
-    /** A check that hangs would probably hang on each further node too. */
+    /** Whether to stop trying further nodes. A check that timed out would probably hang on those too. */
     private static boolean isFinal(CommandResult result) {
         return CheckOutput.isAnswer(result) || result instanceof CommandResult.TimedOut;
     }

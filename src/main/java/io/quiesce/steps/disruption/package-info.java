@@ -1,6 +1,6 @@
 /**
- * Answers "May these nodes go now?" for every stack: from the probes of a stack in Java, from a stack's script
- * {@code may-stop}, or by the default for plain hosts.
+ * Decides whether a cluster can spare nodes right now. It uses the probes of a stack written in Java, the stack's
+ * {@code may-stop} script, or the default rule for plain hosts.
  */
 @NullMarked
 package io.quiesce.steps.disruption;

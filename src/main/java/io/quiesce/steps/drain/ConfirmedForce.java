@@ -8,7 +8,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefused;
 import java.util.Set;
 
-/** The check with which every forceful step begins. */
+/** Enforces the two-person rule at the start of each step that forces something, such as a hard power-off. */
 public final class ConfirmedForce {
 
     private ConfirmedForce() {}

@@ -32,7 +32,7 @@ public record DrainRow(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String progress,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String progressAt) {
 
-    /** What is {@link #left} of a volume whose storage reports no size. */
+    /** The value of {@link #left} for a volume whose storage reports no size. */
     public static final String UNKNOWN_SIZE = "unknown";
 
     public DrainRow(String what, String node, String state) {
@@ -54,7 +54,7 @@ public record DrainRow(
         return bytes == null ? null : Naming.size(bytes);
     }
 
-    /** A volume that people know as a disk. */
+    /** Returns a row for a volume, with the disk name that users know it by. */
     public static DrainRow ofDisk(String what, String node, String state, String disk, OptionalLong bytes) {
         // a snapshot without data of its own still waits for earlier writes, so 0 is no upper bound
         Long size = bytes.orElse(0) > 0 ? Long.valueOf(bytes.getAsLong()) : null;
@@ -62,7 +62,7 @@ public record DrainRow(
         return new DrainRow(what, node, state, left, null, disk, null, size, null, null, null, null);
     }
 
-    /** Adds what the question about a slow flush shows of a volume. */
+    /** Adds the upload details that the form shows when a flush is slow. */
     public DrainRow withUpload(String fileName, String guestName, String text, @Nullable String at) {
         String size = left.isEmpty() ? UNKNOWN_SIZE : left;
         return new DrainRow(what, node, state, size, percent, disk, usedBy, bytes, fileName, guestName, text, at);

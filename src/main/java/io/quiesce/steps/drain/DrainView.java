@@ -92,7 +92,7 @@ record DrainView(
         return Durations.text(time.truncatedTo(time.toMinutes() < 2 ? ChronoUnit.SECONDS : ChronoUnit.MINUTES));
     }
 
-    /** The rows may be only some of what is left. */
+    /** Names the nodes of the rows, and says so if the rows are only part of what is left. */
     private static String nodes(List<DrainRow> rows, long left) {
         List<String> nodes =
                 rows.stream().map(DrainRow::node).distinct().sorted().toList();

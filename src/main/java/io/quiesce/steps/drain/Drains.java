@@ -26,7 +26,10 @@ import org.camunda.bpm.engine.runtime.VariableInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Stores the samples of a drain and turns them into variables for the diagram and the form. */
+/**
+ * Stores the samples of a drain and turns them into variables for the diagram and the form. A drain is a wait for
+ * outstanding work, such as unflushed volumes, to reach zero. Each poll yields one sample.
+ */
 @Described.Part(
         inputs =
                 @Described.Input(
@@ -94,8 +97,8 @@ public final class Drains {
     }
 
     /**
-     * As {@link #sampled}, for the wait of a called phase, whose things are counted and not all named. A decision
-     * applies to such a wait as a whole.
+     * Like {@link #sampled}, for the phase <i>Wait until</i>, whose command may count items without naming them all. A
+     * decision therefore applies to such a wait as a whole.
      *
      * @param sentence what a check said; empty if there is none. A new sentence counts as progress
      */
@@ -193,7 +196,7 @@ public final class Drains {
         return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }
 
-    /** Counts from when a person last chose "wait", even if that happened during this sample. */
+    /** Measures a stall from when a person last chose "wait", even if that happened during this sample. */
     private DrainProgress progress(StepContext context, List<Sample> samples) {
         Stream<String> given = Stream.ofNullable(context.inputs().get("drainRebasedAt"));
         Instant rebased = Stream.concat(given, rebasedNow(context))

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** Takes its command from the call of the phase, so that an editor draws only one box. */
+/** Runs a command whose inputs are set on the call activity, so that a runbook needs only that one element. */
 @Described(
         name = "Run the command",
         internal = true,

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is left to wait for, by the results of a check. Pure.
+ * Derives the outstanding work of a wait from the results of a check. Pure.
  *
  * @param results one for each node that answered, with the node as its subject; at least one, and none unknown
- * @param ofEachNode false if one node has answered for the cluster. Its name would then mislead
+ * @param ofEachNode false if one node has answered for the cluster; the rows then name no node
  */
 record AwaitedCheck(List<CheckResult> results, boolean ofEachNode) {
 
-    /** The value of the input {@code left} that selects this reading. */
+    /** The value of the input {@code left} that makes a wait treat its command as a check. */
     static final String FORM = "check";
 
     private static final int MAX_SENTENCE = 900;

@@ -40,13 +40,13 @@ import java.util.stream.Stream;
 /**
  * A parsed and validated command of a diagram, with the rules for judging its results. Pure.
  *
- * <p>A read holds a thread and a connection until it ends, so it gets ten minutes at the most. An act runs detached
- * while the step polls it, so it may take days.
+ * <p>A read-only command holds a thread and a connection until it ends, so its maximum timeout is ten minutes. A change
+ * runs detached while the step polls it, so it may take days.
  *
  * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
  * @param line the command line, with placeholders for the {@code values}
  * @param hooks the line of each node, if {@code line} stands for a hook of the inventory
- * @param within the time limit, retries included
+ * @param within the timeout, retries included
  * @param acts whether the command changes something; such a command is detached and started only once
  * @param pace how many nodes run it at a time, and the checks before and after
  */
@@ -60,7 +60,7 @@ public record CommandOrder(
         CommandPace pace,
         ExpectedResult expected) {
 
-    /** The longest that one call waits for an act before the step polls again. No thread is held for hours. */
+    /** How long one round waits for a running change, so that no thread is held for hours. */
     private static final Duration SLICE = Duration.ofMinutes(1);
 
     /** The minimum timeout. Lets the step fetch a result after the time limit, for example after a crash. */
@@ -84,15 +84,15 @@ public record CommandOrder(
         return new CommandOrder(others, line, values, hooks, within, acts, pace, expected);
     }
 
-    /** False for a node that lacks the hook which the line stands for. */
+    /** False if the command refers to an inventory hook, such as {@code reboot.before}, that this node lacks. */
     boolean hasLineFor(Target target) {
         return !RebootSettings.isHook(line) || hooks.containsKey(target.node());
     }
 
     /**
-     * Returns a copy without the nodes left out at the start of the run. An act may end up with no targets.
+     * Returns a copy without the nodes left out at the start of the run. A change may end up with no targets.
      *
-     * @throws StepRefused if no node remains to answer a read or a check
+     * @throws StepRefused if no node remains to answer a read-only command or a check
      */
     CommandOrder without(LeaveOut leaveOut) {
         List<Target> left = leaveOut.remainingTargets(targets);
@@ -104,7 +104,7 @@ public record CommandOrder(
         return new CommandOrder(left, line, values, hooks, within, acts, remainingPace, expected);
     }
 
-    /** Returns a copy without the hosts that people have skipped, unless only they could give what the run needs. */
+    /** Returns a copy without the skipped hosts. They stay if an answer is needed and no other host could give it. */
     CommandOrder withoutSkipped(Set<String> skipped) {
         boolean needsOne = pace.isAny() || expected.keepAs().isPresent();
         List<Target> left =
@@ -140,10 +140,10 @@ public record CommandOrder(
     }
 
     /**
-     * Builds the command for one node. An act has the same id in every round and after a crash, so it is started once
+     * Builds the command for one node. A change has the same id in every round and after a crash, so it is started once
      * and then only polled.
      *
-     * @param waited how much of the time limit is used up
+     * @param waited how much of the timeout is used up
      */
     Command command(Target target, Duration waited) {
         Duration deadline = Collections.max(List.of(within.minus(waited), MIN_TIMEOUT));
@@ -182,14 +182,17 @@ public record CommandOrder(
                 : Reading.endingText(result);
     }
 
-    /** Whether mode {@code any} stops at this node: an act may have begun, or a read got an answer, even a no. */
+    /**
+     * Whether {@code atOnce=any} tries no further node: a change may have begun here, or a read-only command got an
+     * answer, even a negative one.
+     */
     boolean isFinal(CommandResult result) {
         return acts
                 ? !(result instanceof NotStarted)
                 : isExpected(result) || (result instanceof Exited exited && exited.isAnswer());
     }
 
-    /** Whether another try may change the result: a node may come back, or an act may still be running. */
+    /** Whether another round may give a different result: a node may come back, or a change may still be running. */
     boolean isOpen(Map<Target, CommandResult> results, Duration waited) {
         return waited.compareTo(within) < 0 && results.values().stream().anyMatch(this::mayChange);
     }

@@ -29,7 +29,7 @@ final class CommandOrderReader {
     private CommandOrderReader() {}
 
     /**
-     * Returns the order for all selected nodes, even those that the run leaves out.
+     * Returns the parsed command for all selected nodes, even those that the run leaves out.
      *
      * @param values the values of the placeholders, by name
      * @throws StepRefused if an input is missing or invalid; nothing is sent then

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Carries what a failed try of a change has done, or still does, over to the next try.
+ * Lets the retry of a change continue the failed attempt, so that finished or running jobs are not started again.
  *
  * <p>The next visit of the task with the same command is a retry, however the diagram leads there, unless a person
  * skipped the failure. Read-only commands always start afresh.
@@ -32,10 +32,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class CommandRetries {
 
-    /** The choice with which a person waits for running copies, and has nothing sent again. */
+    /** The choice that waits for the jobs that are still running, and sends nothing again. */
     private static final String WAIT = "wait";
 
-    /** How long one round waits for an earlier copy. Short, so that it does not hold up the other nodes. */
+    /**
+     * How long one round waits for the job of an earlier attempt. Short, so that it does not hold up the other nodes.
+     */
     private static final Duration POLL = Duration.ofSeconds(3);
 
     private final RunValues values;
@@ -48,7 +50,7 @@ final class CommandRetries {
         this.decisions = decisions;
     }
 
-    /** Returns the progress of this piece of work. A retry begins where the failed try ended. */
+    /** Returns the progress of this work item. A retry begins where the failed try ended. */
     CommandProgress progress(StepContext context, CommandOrder order, CommandChecks checks) {
         return values.progress(context)
                 .or(() -> values.failedTry(context.runId(), key(context, order))
@@ -76,7 +78,7 @@ final class CommandRetries {
         return Optional.of(progress);
     }
 
-    /** The failed nodes where the command ended as expected, and the check after it still says no. */
+    /** Returns the failed nodes where the command ended as expected, but its {@code after} check still fails. */
     private static List<String> withoutEffect(CommandOrder order, CommandChecks checks, FailedTry failed) {
         List<Target> doubtful = order.targets().stream()
                 .filter(target -> failed.nodes().contains(target.node()))
@@ -95,7 +97,7 @@ final class CommandRetries {
         if (earlier.filter(result -> !HeldActs.hasEnded(result)).isPresent()) {
             return earlier;
         }
-        // a copy with other values, which somebody skipped, is waited for but has not done this command's work
+        // a skipped job with other placeholder values is awaited, but its result does not count for this command
         if (progress.isRetry()
                 && earlier.filter(order::isExpected).isPresent()
                 && held.earlierHasLine(context, target, order.line(), order.filled(order.line(), target))) {
@@ -124,7 +126,10 @@ final class CommandRetries {
                 failure.map(failed -> new FailedTry(now, failed.objects(), progress)));
     }
 
-    /** All calls of a phase share its task, so the nodes and the lines that they get belong to the key. */
+    /**
+     * Identifies a command across attempts. All calls of a phase share one task id, so the key also covers the nodes
+     * and their command lines.
+     */
     private static String key(StepContext context, CommandOrder order) {
         List<String> lines = order.targets().stream()
                 .map(target -> target.node() + " " + order.filled(order.line(), target))

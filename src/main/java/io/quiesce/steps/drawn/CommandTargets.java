@@ -31,7 +31,10 @@ final class CommandTargets {
         this.participants = participants;
     }
 
-    /** Keeps the nodes that were lost in the course of the run; {@link CommandTurns} passes over those. */
+    /**
+     * Returns the command with only the nodes that should get it. Nodes that died during the run stay in the list;
+     * {@link CommandTurns} skips them.
+     */
     CommandOrder narrow(StepContext context, CommandOrder selected) {
         RunParticipants run = participants.in(context.runId());
         CommandOrder order = selected.without(new LeaveOut(run.absentFor(Absence.LEFT_OUT)))
@@ -40,7 +43,7 @@ final class CommandTargets {
                 order.targets().stream().collect(Collectors.partitioningBy(order::hasLineFor));
         List<Target> withoutHook = byLine.getOrDefault(false, List.of());
         if (!withoutHook.isEmpty()) {
-            // the inventory has dropped the hook since an earlier run, which would otherwise stay open for ever
+            // the inventory no longer has the hook, so close what an earlier run left open; nothing else would
             changes.succeeded(context, order, withoutHook);
         }
         List<Target> targets = new ArrayList<>(byLine.getOrDefault(true, List.of()));

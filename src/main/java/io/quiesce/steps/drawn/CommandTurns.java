@@ -100,7 +100,8 @@ final class CommandTurns {
             this.order = order.withoutSkipped(lost);
             List<String> remaining = names(this.order.targets());
             this.checks = new CommandChecks(this.order, scripts, context.fanOut());
-            // a failed try is known by all of its nodes, or a retry would repeat the command where it has finished
+            // look up the progress with the lost nodes included: they are part of its key, and without it a retry would
+            // repeat the command where it has finished
             CommandProgress stored = retries.progress(context, order, checks);
             this.progress = stored.withBegun(stored.begun().stream()
                     .filter(node -> !lost.contains(node) || remaining.contains(node))
@@ -122,7 +123,10 @@ final class CommandTurns {
             return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
         }
 
-        /** The results for the nodes that get no command now: it has finished there, or an earlier copy still runs. */
+        /**
+         * Returns the results of the nodes that need no command now: it has finished there, or an earlier job still
+         * runs.
+         */
         private Map<Target, CommandResult> withoutSending(List<Target> turn) {
             Map<Target, CommandResult> known = new LinkedHashMap<>();
             List<Target> unfinished = without(turn, progress.exited().keySet());
@@ -175,7 +179,7 @@ final class CommandTurns {
                     && progress.begun().isEmpty()
                     && order.targets().size() > 1
                     && waited.compareTo(order.within()) < 0) {
-                // the script has declined since the last round, and the other nodes have not been asked in this one
+                // the polled script has declined with exit code 69, so try the other nodes in the next round
                 return Round.again(Duration.ZERO);
             }
             if (order.isOpen(results, waited)) {
@@ -186,7 +190,9 @@ final class CommandTurns {
                     : checkAndEndTurn(results, waited);
         }
 
-        /** A check that says no is final. An unanswered check is repeated within the command's time limit. */
+        /**
+         * Handles a failed {@code before} check. A negative answer is final; no answer is retried until the timeout.
+         */
         private Round heldBack(Map<Target, FailedCheck> refused, Duration waited) {
             if (waited.compareTo(order.within()) < 0
                     && refused.values().stream().anyMatch(FailedCheck::isSilence)) {

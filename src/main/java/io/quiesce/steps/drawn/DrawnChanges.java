@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the open changes that a diagram names in the properties {@code leaves} and {@code clears}. A command that one
- * node runs for all is about the nodes of the run, or about the cluster if the run has none. Thread-safe.
+ * Opens and closes the open changes that a task declares in its properties {@code leaves} and {@code clears}. A command
+ * with {@code atOnce=any} counts for the nodes that the run was started for, or else for the whole cluster.
+ * Thread-safe.
  */
 @Component
 public final class DrawnChanges {
@@ -42,7 +43,7 @@ public final class DrawnChanges {
         for (String phrase : ChangeProperties.leaves(context)) {
             for (String node : subjects(context, order, targets)) {
                 OpenChange change = OpenChange.of(node, OpenChange.DRAWN, phrase, phrase);
-                // nothing could put back a hook that has no counterpart
+                // without reboot.after, nothing could ever close the change of reboot.before
                 if (!order.line().equals(RebootSettings.BEFORE_HOOK)
                         || context.cluster().rebootOf(node).after().isPresent()) {
                     changes.open(
@@ -56,7 +57,7 @@ public final class DrawnChanges {
         }
     }
 
-    /** Returns the nodes on which something is open that the step clears. */
+    /** Returns the nodes that have one of the open changes listed in the step's {@code clears} property. */
     Set<String> nodesToClear(StepContext context) {
         List<String> phrases = ChangeProperties.clears(context);
         return changes.of(context.lease().cluster()).stream()
@@ -84,7 +85,8 @@ public final class DrawnChanges {
     }
 
     /**
-     * In a run without nodes of its own, one answer for the cluster counts for every node.
+     * Closes the open changes that a passed check clears. One answer for the whole cluster counts for the nodes that
+     * the run was started for, or else for every node.
      *
      * @param ofEachNode whether each result has its node as its subject
      */
@@ -105,7 +107,7 @@ public final class DrawnChanges {
     private void clear(StepContext context, Predicate<String> isSeen) {
         List<String> phrases = ChangeProperties.clears(context);
         if (!phrases.isEmpty()) {
-            // a script succeeds although it has left these as they were
+            // a script succeeds without touching skipped nodes, so their changes stay open
             Set<String> leftAlone = participants.in(context.runId()).exemptFrom(RunPart.COMMANDS);
             changes.closeIf(
                     context,

@@ -74,7 +74,7 @@ public final class DrawnCommand {
                 .orElseGet(() -> send(context, bean, variable, () -> plans.requirePlanned(context, bean)));
     }
 
-    /** Sends the change of an earlier step again, to these nodes together, as the work of the step {@code stopAgain}. */
+    /** Repeats the change of an earlier step on these nodes in parallel, on behalf of the step {@code stopAgain}. */
     public Outcome repeat(StepContext context, DrawnAct change, List<Target> nodes) {
         Map<String, String> inputs = new HashMap<>(change.inputs());
         inputs.keySet().retainAll(Set.of("command", "within", "exitCodes"));
@@ -116,7 +116,7 @@ public final class DrawnCommand {
                 .toList();
     }
 
-    /** A change that is under way is followed to its end, whatever has become of the cluster. */
+    /** Asks whether the cluster can spare the nodes. A change that has begun is polled to its end without asking. */
     private Optional<Outcome> askUnlessBegun(StepContext context, String step, List<Target> going) {
         return going.isEmpty() || hasBegun(context) ? Optional.empty() : mayStop.ask(context, step, going);
     }
@@ -145,7 +145,10 @@ public final class DrawnCommand {
         return takeTurn(context, order, variable);
     }
 
-    /** The timeout counts from the first round that has passed the gate, even if that round sends nothing. */
+    /**
+     * Starts {@code reboot.after}. Its timeout counts from the first round that passed the {@link HookGate}, even if
+     * that round sent nothing.
+     */
     private Outcome beginHook(StepContext context, CommandOrder order, UnaryOperator<String> variable) {
         Outcome outcome = takeTurn(context, order, variable);
         if (values.progress(context).isEmpty()) {

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Passes a hopeless wait on to the reboot that follows it, which polls it again and refuses to go on. Only the question
- * of the reboot lets a person put the node back into service. Thread-safe.
+ * Defers a drain that cannot succeed to the patch or reboot step that follows it. That step polls the drain again and
+ * fails, because only its question lets a person put the node back into service. Thread-safe.
  */
 @Component
 final class FailedDrains {
 
-    /** No placeholder can have this name. */
+    /** A key in {@link RunValues}. Its space keeps it apart from placeholder names. */
     private static final String KEY = "failed drain";
 
     private final DeployedDiagram diagrams;
@@ -30,7 +30,10 @@ final class FailedDrains {
         this.values = values;
     }
 
-    /** Returns false if the wait must ask by itself, because something other than a reboot may depend on it. */
+    /**
+     * Defers the failure if the next step is always a patch or reboot. Otherwise returns false, and the wait must ask a
+     * person itself, because other steps may depend on it.
+     */
     boolean passOn(StepContext context) {
         List<String> path = steps.pathOf(context.workId());
         boolean isPassedOn =
@@ -41,7 +44,7 @@ final class FailedDrains {
         return isPassedOn;
     }
 
-    /** Returns the wait that was passed on and has not ended since. */
+    /** Returns the deferred wait, unless it has finished since. */
     Optional<DrawnAct> find(String runId) {
         List<String> path = values.kept(runId, KEY);
         return path.isEmpty()

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How many things a node says are left to wait for. Pure.
+ * The number of items that a wait command reports as remaining on a node. Pure.
  *
- * @param names those of them that the node has named
+ * @param names the names of the items, if the command printed any
  */
 record OutstandingWork(long number, List<String> names) {
 
@@ -27,11 +27,11 @@ record OutstandingWork(long number, List<String> names) {
     private static final Set<String> SEARCHES = Set.of(
             "grep", "egrep", "fgrep", "zgrep", "rg", "pgrep", "pidof", "ps", "lsof", "fuser", "findmnt", "which");
 
-    /** Commands with which a line can exit 1 in silence before it has searched. */
+    /** Commands that can make a line exit 1 without output before its search has run. */
     private static final Set<String> TESTS = Set.of("[", "[[", "test", "false", "exit", "return", "mountpoint");
 
     /**
-     * Reads the answer to a line.
+     * Parses the result of a wait command.
      *
      * @param how as for {@link AnswerForm}
      * @return empty if the command failed, so that it tells nothing

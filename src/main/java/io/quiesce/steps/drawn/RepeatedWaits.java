@@ -97,7 +97,7 @@ public final class RepeatedWaits {
                 : outcome;
     }
 
-    /** The decision of two people to go on applies to a wait as a whole. */
+    /** Whether two people have decided to continue past this wait. That covers its repetitions too. */
     private boolean wasOverridden(String runId, DrawnAct wait) {
         List<String> calls = wait.path().subList(0, wait.path().size() - 1);
         return decisions.of(runId).stream()

@@ -13,10 +13,10 @@ import io.quiesce.steps.support.CommandPace;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes the command only from the diagram, and the run's node only from the lease. Any user who completes a task could
- * write process variables of those names.
+ * Takes the command only from the diagram, and the run's node only from the cluster lock. Any user who completes a task
+ * could write process variables of those names.
  *
- * <p>Quiesce does not know what the command does, so it has no probe of its own for it. An act keeps its id when the
+ * <p>Quiesce does not know what the command does, so it has no probe of its own for it. A change keeps its id when the
  * step is repeated, and therefore starts at most once per visit of the task.
  */
 @Described(

@@ -51,7 +51,7 @@ public final class RunScripts {
         this.stepName = stepName;
     }
 
-    /** The step's runner, which also brings a script to the node if a command begins with its name. */
+    /** Returns a runner that attaches the script to each command that begins with a script's name. */
     public CommandRunner runner() {
         return context.runner().sendingThrough(this::runWithScript);
     }

@@ -236,7 +236,7 @@ final class SampleCommand implements Step {
                 .skippedBy(SKIPPING));
     }
 
-    /** The answers of one sample. A call without {@code ask} or {@code errorOutput} is from a released diagram. */
+    /** Collects the answers of one poll. Diagrams of earlier releases lack {@code ask} and {@code errorOutput}. */
     private final class Poll {
 
         private final StepContext context;
@@ -344,7 +344,7 @@ final class SampleCommand implements Step {
         }
 
         private List<DrainRow> rows() {
-            // a node that answers for the cluster is not where the things are
+            // a node that answers for the whole cluster is not the location of the items, so do not name it
             boolean isOfCluster = "first".equals(context.inputs().get("ask"));
             List<DrainRow> rows = new ArrayList<>();
             left.forEach((target, work) -> {

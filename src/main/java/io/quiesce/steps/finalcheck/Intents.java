@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Gathers which differences the plan of a run has announced, and which people have decided. Thread-safe. */
+/** Collects the differences that the final check expects, because they were planned or decided. Thread-safe. */
 @Component
 final class Intents {
 
@@ -69,7 +69,7 @@ final class Intents {
         if (run.purpose() == RunPurpose.TAKE_OUT) {
             nodes.addAll(run.nodes());
         }
-        // other approved runs may have taken out further nodes since the one that is undone
+        // other approved runs may have shut down more nodes since the run that this one undoes
         if (run.purpose() == RunPurpose.BRING_BACK) {
             seen.shutDown(cluster.name()).stream()
                     .filter(node -> !run.nodes().contains(node))

@@ -76,7 +76,7 @@ final class MakeFinalCheck implements Step {
         return FinalChecks.LABEL;
     }
 
-    /** What a person has skipped runs on, and the end of the run names it. */
+    /** Leaves the jobs of skipped steps running. The end of the run reports them. */
     @Override
     public boolean endsOvertaken() {
         return true;
@@ -86,7 +86,7 @@ final class MakeFinalCheck implements Step {
     public Outcome run(StepContext context) {
         FinalCheckRecord run = records.find(context.runId());
         FinalCheck result = check(context, run);
-        // one probe of a large cluster can outlast the timeout, and a passing fault still needs a second look
+        // the first probe of a large cluster can outlast the timeout, but a transient fault deserves a second one
         Duration polled = context.round() == 0 ? Duration.ZERO : context.waited();
         boolean mayWait = polled.compareTo(settings.timeout()) < 0
                 && battery.since(context.lease().cluster()).isEmpty();
@@ -181,7 +181,10 @@ final class MakeFinalCheck implements Step {
         return services.plus(new Snapshot(List.of(), checks.run(context, answering, absent, bringsBack)));
     }
 
-    /** A failed patch keeps no node out of service, and only another patch closes it. */
+    /**
+     * Whether the run should have undone this change. Never true of a failed patch, which keeps no node out of service
+     * and needs another patch to repair it.
+     */
     private static boolean mustPutBack(FinalCheckRecord run, Cluster cluster, OpenChange change) {
         return run.purpose() != RunPurpose.TAKE_OUT
                 && !change.is(OpenChange.FAILED_PATCH)

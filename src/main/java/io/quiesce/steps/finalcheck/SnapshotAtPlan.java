@@ -66,7 +66,7 @@ final class SnapshotAtPlan implements AfterSurvey {
 
     private Snapshot take(StepContext context, RunPurpose purpose, List<String> own) {
         Cluster cluster = context.cluster();
-        // the pre-flight checks have just waited for these in vain
+        // skip the nodes that have just failed to answer the pre-flight checks
         Set<String> absent = seen.all().stream()
                 .filter(last -> last.target().cluster().equals(cluster.name()) && last.presence() != NodePresence.UP)
                 .map(last -> last.target().node())
@@ -76,7 +76,7 @@ final class SnapshotAtPlan implements AfterSurvey {
                 probe.scope(cluster, own).stream()
                         .filter(node -> !absent.contains(node))
                         .toList());
-        // the problems that a run is about to repair must not count as known
+        // omit the checks, or the problems that this run should repair would be excused as pre-existing
         return purpose == RunPurpose.BRING_BACK
                 ? new Snapshot(services.services(), List.of())
                 : services.plus(new Snapshot(List.of(), checks.run(context, services.hosts(), absent, false)));

@@ -47,8 +47,8 @@ final class SnapshotProbe {
     }
 
     /**
-     * Returns the nodes that are compared. A run for single nodes asks only their neighbours, so that a turn costs the
-     * same in a cluster of any size. A stack in Java needs all nodes to judge any.
+     * Returns the nodes to compare. A run for individual nodes covers only them and their neighbours, so that its cost
+     * does not grow with the cluster. A stack written in Java always needs all nodes.
      */
     List<String> scope(Cluster cluster, List<String> own) {
         if (stackOf(cluster).isPresent()) {

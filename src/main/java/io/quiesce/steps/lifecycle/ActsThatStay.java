@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Names the diagram's own acts that remain after an abort. Only the editor knows how to undo them. Pure. */
+/** Names the diagram's changes that stay in effect after an abort. Only its editor knows how to undo them. Pure. */
 final class ActsThatStay {
 
     private ActsThatStay() {}
 
-    /** Returns empty if the run carried out none of these acts. */
+    /** Returns empty if the run has sent none of these changes. */
     static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> sentLines) {
         List<DrawnRow> changes = rows.stream()
                 .filter(row -> row.kind() == StepKind.change && row.mark() != RowMark.REMOVED)

@@ -76,7 +76,9 @@ public final class Children {
         });
     }
 
-    /** Starts a runbook under the parent's lock, although the parent has no plan for it. The child needs an approval. */
+    /**
+     * Starts a runbook under the parent's lock, although the parent has no plan for it. The child needs an approval.
+     */
     public ChildRun startUnplanned(StepContext context, String turn, String runbook, Map<String, ?> variables) {
         return once(context, turn, () -> start(context, turn, runbook, Json.write(variables), PlannedChild.NONE));
     }
@@ -118,8 +120,7 @@ public final class Children {
     }
 
     /**
-     * Lets the run start no further child, and aborts those that are active. A child past its point of no return goes
-     * on to its end.
+     * Prevents new child runs, and aborts the active ones. A child past its point of no return runs to its end.
      *
      * @return the children that are not over yet
      */

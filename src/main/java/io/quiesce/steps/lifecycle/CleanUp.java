@@ -68,9 +68,9 @@ final class CleanUp {
     private List<ProcessStop> stopProcesses(StepContext context) {
         String runId = context.runId();
         List<Target> targets = new ArrayList<>(nodesThatMayBeOn(runId));
-        // a site only probes the nodes of its clusters
+        // the run of a site only probes the nodes of its clusters, so it has no jobs there
         targets.removeIf(target -> !target.cluster().equals(context.lease().cluster()));
-        // a stop would kill the patch too, and the run has started nothing beside it
+        // stopping the run's jobs would kill the patch, and no other job can run alongside a patch
         targets.removeIf(target -> openChanges.hasOwnPatch(context, target));
         if (targets.isEmpty()) {
             return List.of();

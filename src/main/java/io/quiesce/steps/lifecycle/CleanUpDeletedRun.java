@@ -11,8 +11,9 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Cleans up after a deleted run, records the state of its nodes and releases its lease. No diagram uses this step. Past
- * the point of no return it stops nothing, and keeps the lease until an administrator has checked the cluster.
+ * Cleans up after a deleted run, records the state of its nodes and releases its cluster lock. No diagram uses this
+ * step. Past the point of no return it stops nothing, and keeps the lock until an administrator has checked the
+ * cluster.
  */
 @Component
 final class CleanUpDeletedRun implements Step {

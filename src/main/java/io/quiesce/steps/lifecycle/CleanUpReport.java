@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param done one sentence for each thing that is clean
  * @param left one sentence for each thing that is not known to be clean
- * @param unknown nodes where an act may still be running: it is not known to have ended or been stopped
+ * @param unknown nodes where a job may still be running: it is not known to have ended or been stopped
  * @param goingOff nodes that were recently asked to shut down and are not off yet
  */
 record CleanUpReport(List<String> done, List<String> left, List<String> unknown, List<String> goingOff) {

@@ -60,7 +60,7 @@ final class ClusterLock {
             throw new RequestRefused(RequestRefused.Kind.LOCKED, overlap.get());
         }
         inForce.keepFor(lease);
-        // each cluster learns of one run: of a series over its nodes, or of its own run in a site
+        // notify once per cluster: for a series over its nodes but not each child, and for its own run within a site
         boolean isOfSite = child.flatMap(
                         its -> inventory.site(leases.ofRun(its.parentId()).cluster()))
                 .isPresent();

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Finds what has happened while a run waited for its time, and needs a person although no plan shows it. Thread-safe. */
+/**
+ * Finds the events that occurred while a run waited for its start time, such as a power failure. They need a new
+ * approval even if the plan is unchanged. Thread-safe.
+ */
 @Component
 final class EventsWhileWaiting {
 

@@ -28,11 +28,13 @@ import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Records the debts of a finished run. They determine how its end is labelled. */
+/** Records what a finished run has left outstanding. That determines how its end is labelled. */
 @Component
 final class KeepDebts implements RunOver {
 
-    /** Each skip of one of these steps is a debt. {@link StackSupport} reports the debts of the steps of a stack. */
+    /**
+     * Skipping one of these shared steps leaves work outstanding. {@link StackSupport} reports on a stack's own steps.
+     */
     private static final Set<String> STEPS_OF_NO_STACK = Set.of(
             Step.beanOf(RunCommand.class),
             Step.beanOf(ActByCommand.class),
@@ -84,7 +86,7 @@ final class KeepDebts implements RunOver {
         Debt.of(DebtKind.FINAL_CHECK, lossesOfTurns(runId)).ifPresent(debt -> debts.keep(runId, debt));
     }
 
-    /** Each loss is told with its turn, because somebody may have repaired it since. */
+    /** Lists the losses found by the child runs' final checks. Each names its turn, as it may be repaired by now. */
     private List<String> lossesOfTurns(String runId) {
         return children.ofParent(runId).stream()
                 .filter(ChildRun::good)
@@ -93,7 +95,7 @@ final class KeepDebts implements RunOver {
                 .toList();
     }
 
-    /** A site is not done as planned while something is outstanding on one of its clusters. */
+    /** Sums up the outstanding items of a site's clusters. While there are any, the site is not done as planned. */
     private Map<DebtKind, Debt> ofClusters(String runId) {
         List<String> done = children.ofParent(runId).stream()
                 .filter(child -> child.good()
@@ -115,14 +117,16 @@ final class KeepDebts implements RunOver {
                 .count();
     }
 
-    /** A question that was answered before the first sample has no step. */
+    /** Whether two people have cut a wait short. If they did so before the first sample, the decision has no step. */
     private static boolean endsAWait(Decision decision) {
         return decision.isConfirmed(Decision.PROCEED)
                 && (decision.step().equals(SharedSteps.SAMPLE_COMMAND)
                         || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
     }
 
-    /** Returns the hosts, of any stack, that did not shut down because a person skipped them or the plan kept them on. */
+    /**
+     * Returns the hosts, of any stack, that did not shut down because a person skipped them or the plan kept them on.
+     */
     private Set<String> stayOn(String runId) {
         Set<String> on = participants.in(runId).absentFor(Absence.SKIPPED_AT_SHUTDOWN);
         on.addAll(records.kept(runId, ShutDownHosts.KEPT_ON));

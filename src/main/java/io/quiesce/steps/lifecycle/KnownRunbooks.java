@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The original runbooks of each stack. A copy of a runbook is treated like its original. In a stack without a {@link
- * StackSupport}, every runbook is an original and takes the usual start variables.
+ * Knows the original runbooks of each stack, and their start variables. A user's copy, whose id extends the original's,
+ * takes the same variables. In a stack without a {@link StackSupport}, every runbook counts as an original and takes
+ * the default variables.
  */
 @Component
 public final class KnownRunbooks implements Originals {

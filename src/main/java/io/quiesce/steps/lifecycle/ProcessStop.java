@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sighting the result of a probe; null unless the node was silent
  * @param askedToGoOff when the run asked the node to shut down; null if it never did
- * @param hasUnendedAct whether the end of an act on this node is unknown
+ * @param hasUnendedAct whether the end of a job on this node is unknown
  */
 record ProcessStop(
         String node,
@@ -50,7 +50,7 @@ record ProcessStop(
         return processCount().equals(Optional.of("0")) ? ProcessVerdict.ALL_ENDED : ProcessVerdict.MAY_REMAIN;
     }
 
-    /** A request to shut down counts too, since it may still take effect later. */
+    /** Whether a job may still have an effect. A shutdown request counts too, since it may take effect later. */
     boolean hasOpenAct() {
         return hasUnendedAct || askedToGoOff != null;
     }

@@ -11,8 +11,8 @@ import io.quiesce.steps.support.RunScope;
 import java.util.List;
 
 /**
- * Says which open changes a run is about to put back. A run that takes nodes out of service is no repair: it would do so
- * while the change is still in effect. Pure.
+ * Decides which open changes a run will undo. A run that takes nodes out of service counts as undoing none, because it
+ * would take them out while the change is still in effect. Pure.
  */
 record Repair(RunScope scope, List<DrawnAct> acts) {
 

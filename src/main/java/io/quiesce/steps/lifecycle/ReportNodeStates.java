@@ -90,7 +90,7 @@ final class ReportNodeStates implements Step {
         debts.keep(context.runId(), DebtKind.MACHINES_OFF, machinesOff);
     }
 
-    /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
+    /** Returns an empty map if the run never took the cluster lock, or if its cluster has left the inventory. */
     private Map<Target, Sighting> probe(StepContext context) {
         List<Target> targets = leases.ofRunIfAny(context.runId())
                 .flatMap(lease -> inventory.cluster(lease.cluster()))

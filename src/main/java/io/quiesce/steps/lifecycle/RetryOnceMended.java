@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
  * claimed task alone, because its assignee may be preparing the nodes for another answer.
  *
  * <p>Runs while the task is open; no diagram uses it. To be safe without a person, it retries only a few times. A node
- * counts as off only if its power control says so, since a hung or rebooting host can look off.
+ * counts as off only if its BMC says so, since a hung or rebooting host can look off.
  */
 @Component
 final class RetryOnceMended implements Step {
@@ -97,7 +97,7 @@ final class RetryOnceMended implements Step {
         Collection<Sighting> seen = presenceProbe.ask(nodes, context.runner()).values();
         boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
         if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
-            // a power control may lock the account after repeated failed logins
+            // a BMC may lock the account after repeated failed logins
             return Outcome.done();
         }
         if (!isMended(failure, seen)) {

@@ -65,12 +65,12 @@ public record SeriesOptions(Map<String, String> settings) {
         return all;
     }
 
-    /** Returns the variable {@code onlyNodes} with a default, for a series that takes some nodes only on request. */
+    /** Returns {@code onlyNodes} with a default selector, for a series that omits some nodes unless they are named. */
     public static StartSetting onlyNodesOr(String usual) {
         return new StartSetting(usual, SeriesOptions::checkedNodes);
     }
 
-    /** The selector that narrows the series down. A plain {@code node} counts as one. */
+    /** The selector that limits the series to some nodes: {@code onlyNodes}, or else {@code node}. */
     public Optional<String> onlyNodes() {
         return setting(ONLY_NODES).or(() -> setting(NodeSelector.NODE));
     }
@@ -98,7 +98,7 @@ public record SeriesOptions(Map<String, String> settings) {
                         .orElse(null));
     }
 
-    /** Returns the start variables of a child but for cluster and reason: its nodes, and the settings of the stack. */
+    /** Returns a child's start variables, except cluster and reason: its nodes, and the settings of the stack. */
     public Map<String, String> ofChild(List<String> nodes) {
         Map<String, String> passed = new TreeMap<>(settings);
         passed.keySet().removeAll(SETTINGS.keySet());

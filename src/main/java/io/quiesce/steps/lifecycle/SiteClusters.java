@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Says which clusters a run changes. The others stay free, so that work on them does not hold a site up. */
+/** Lists the clusters that a run changes. A site locks only these, so work on its other clusters does not block it. */
 @Component
 final class SiteClusters {
 
@@ -34,7 +34,7 @@ final class SiteClusters {
                 .orElse(List.of(lease.cluster()));
     }
 
-    /** Only the diagram of a user's own site runbook knows what it runs on a cluster. */
+    /** Always true for a user's own site runbook, because only its diagram says which runbook a cluster needs. */
     private boolean mayHaveRunbook(String cluster, String ofSite) {
         String suffix = ofSite.substring(Site.STACK.id().length());
         return !SHIPPED.contains(suffix)

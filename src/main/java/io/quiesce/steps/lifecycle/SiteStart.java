@@ -17,7 +17,9 @@ final class SiteStart {
 
     private SiteStart() {}
 
-    /** Lets the variable {@code site} stand for {@code cluster}. With both, {@code site} is unknown to the runbook. */
+    /**
+     * Accepts {@code site} as an alias of {@code cluster}. If both are given, {@code site} is later refused as unknown.
+     */
     static Map<String, @Nullable Object> withCluster(Map<String, @Nullable Object> given) {
         Map<String, @Nullable Object> renamed = new TreeMap<>(given);
         if (given.containsKey(SITE) && !given.containsKey("cluster")) {

@@ -73,7 +73,10 @@ final class StartCheck {
         return new CheckedStart(start, further, readOnly, window.filter(any -> readOnly.isEmpty()));
     }
 
-    /** Takes the window out of the variables. A series keeps its end, as a full time: it begins no node after it. */
+    /**
+     * Removes the start window from the variables and returns it. A series keeps {@code notAfter}, as an absolute time,
+     * because it begins no turn after that.
+     */
     private Optional<TimeWindow> takeWindow(Map<String, @Nullable Object> variables, boolean isSeries) {
         String notBefore =
                 Objects.toString(variables.remove(WaitingRun.NOT_BEFORE), "").strip();

@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.stereotype.Component;
 
-/** Refuses a start for the groups of its cluster, or for a hold. Neither stops the shutdown for a power failure. */
+/**
+ * Refuses a start if the person is not in a group that the cluster requires, or if the cluster is on hold. Neither rule
+ * applies to the shutdown for a power failure.
+ */
 @Component
 final class StartRights {
 
@@ -54,7 +57,7 @@ final class StartRights {
             });
             return;
         }
-        // a child has the right of its parent; its approval is checked anew
+        // a child run inherits its parent's right to start; its approval is checked separately
         if (child.isEmpty()
                 && !readOnly.equals(Optional.of(ReadOnlyRun.Kind.STATUS))
                 && !starter.name().equals(Starter.SCHEDULE)
@@ -77,7 +80,9 @@ final class StartRights {
         }
     }
 
-    /** A site or a shutdown that has begun is not stopped halfway, since a power failure may count on it. */
+    /**
+     * Whether the child ignores holds. A site run or shutdown is not stopped halfway: a power failure may rely on it.
+     */
     private boolean mustGoOn(ChildRun child) {
         Lease parent = leases.ofRun(child.parentId());
         return inventory.site(parent.cluster()).isPresent()

@@ -93,7 +93,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         return Optional.empty();
     }
 
-    /** The cluster, and behind a slash the node. A long batch is cut, and then ends with an ellipsis. */
+    /** Returns {@code cluster} or {@code cluster/nodes}, truncated with an ellipsis if it is too long. */
     String businessKey() {
         String key = node().isEmpty() ? cluster : cluster + "/" + String.join(",", nodes());
         return key.length() <= MAX_BUSINESS_KEY ? key : key.substring(0, MAX_BUSINESS_KEY - 1) + "…";

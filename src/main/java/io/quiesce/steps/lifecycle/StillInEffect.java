@@ -61,14 +61,17 @@ final class StillInEffect implements RunOver {
                 List<String> outstanding = texts(changes.on(lease.cluster(), rebooted));
                 debts.keep(runId, DebtKind.OPEN_CHANGES, outstanding);
                 if (!outstanding.isEmpty()) {
-                    // the stopped guests are among them
+                    // the open changes include the stopped guests, so do not report those twice
                     debts.keep(runId, DebtKind.MACHINES_OFF, List.of());
                 }
             }
         });
     }
 
-    /** A command that somebody skipped runs on. Nothing survives on a node that the run has taken down since. */
+    /**
+     * Records jobs that may still be running, for example after a skip, as open changes. Omits those on nodes that the
+     * run has shut down or rebooted since.
+     */
     private void enterUnendedCommands(Lease lease) {
         String runId = lease.runId();
         List<HeldActs.Unended> unended = held.unended(runId);
@@ -91,7 +94,10 @@ final class StillInEffect implements RunOver {
                                 "the command '%s' is still running".formatted(Excerpt.of(command.line(), MAX_LINE)))));
     }
 
-    /** A reboot that is not proved may never have been sent. Then only its own command does not count. */
+    /**
+     * Whether the reboot accounts for this job. A finished reboot has ended all earlier jobs. An unconfirmed one may
+     * never have been sent, so it accounts only for the reboot command itself.
+     */
     private static boolean ends(NodeReboot reboot, HeldActs.Unended command) {
         Instant requestedAt = reboot.requestedAt();
         if (!reboot.node().equals(command.node()) || requestedAt == null) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** A runbook that another runbook calls takes no lease. It works under the lease of the calling run. */
+/** Validates the start and takes the cluster lock. A runbook that another one calls uses the caller's lock. */
 @Described(
         name = "Lock cluster",
         keywords = {"lease", "start"},
@@ -182,11 +182,11 @@ final class TakeLease implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         if (!runId.equals(execution.getProcessInstanceId())) {
-            // throws if the calling run holds no lease
+            // throws if the calling run holds no cluster lock
             leases.ofRun(runId);
             return;
         }
-        // a change may have waited for the run that has just ended
+        // apply any inventory change that was deferred until the previous run ended
         inForce.catchUp();
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
         StartCheck.CheckedStart start = check.check(definition, given(execution));
@@ -201,7 +201,7 @@ final class TakeLease implements JavaDelegate {
 
     /**
      * The inputs of the task override the start variables, but never turn a plan-only run into a real one. An empty
-     * input is absent, since a template writes them all.
+     * input is ignored, since an element template writes all of its inputs.
      */
     private static Map<String, @Nullable Object> given(DelegateExecution execution) {
         Map<String, @Nullable Object> given =
@@ -280,7 +280,7 @@ final class TakeLease implements JavaDelegate {
         return kind == ReadOnlyRun.Kind.STATUS || Starter.isAutomatic(lease.person());
     }
 
-    /** A gateway needs a checkbox as a boolean. */
+    /** Converts "true" and "false" to booleans, which gateway conditions need. */
     static Object typed(String value) {
         return value.equals("true") || value.equals("false") ? Boolean.valueOf(value) : value;
     }

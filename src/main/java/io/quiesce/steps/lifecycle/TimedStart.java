@@ -90,7 +90,7 @@ final class TimedStart implements LateStart {
         if (now.isBefore(run.notBefore())) {
             return Optional.of(Outcome.again(Duration.between(now, run.notBefore())));
         }
-        // EndMissedRun is due by now
+        // a run that has missed its window keeps waiting until EndMissedRun ends it
         boolean mayGoOn = !run.isMissed(now) && (run.hasLock() || tryToLock(run, now));
         return mayGoOn ? Optional.empty() : Optional.of(Outcome.again(RETRY));
     }

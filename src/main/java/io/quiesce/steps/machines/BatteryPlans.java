@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** What a power failure changes about the plan of its shutdown, and about the next plan. Thread-safe. */
+/** Adapts a shutdown plan to a power failure, and reports in the next plan what was accepted. Thread-safe. */
 @Component
 public final class BatteryPlans implements HostByHost {
 
@@ -67,8 +67,8 @@ public final class BatteryPlans implements HostByHost {
     }
 
     /**
-     * With go-on, leaves out the nodes that do not answer or are still being patched, unless that would be all of them.
-     * Call it before the pre-flight checks read what is left out.
+     * Under the {@code go-on} policy, leaves out the nodes that do not answer or are still being patched, unless that
+     * would be all of them. Call it before the pre-flight checks read what is left out.
      */
     public void leaveOutAbsent(StepContext context) {
         if (!battery.leavesOutAbsent(context.runId())
@@ -78,7 +78,7 @@ public final class BatteryPlans implements HostByHost {
         RunScope scope = RunScope.of(context);
         List<Target> nodes = RunScope.allTargets(scope.cluster());
         Set<String> absent = new TreeSet<>();
-        // a throttled node blocks the first plans, which are made again each minute
+        // at first, a node whose sshd throttles us blocks the plan instead; the plan is remade every minute
         boolean awaitsThrottled = battery.since(scope.cluster().name())
                 .filter(failed -> clock.instant().isBefore(failed.plus(Sighting.THROTTLE_TIMEOUT)))
                 .isPresent();
@@ -103,12 +103,15 @@ public final class BatteryPlans implements HostByHost {
         }
     }
 
-    /** Call it once the boot ids are stored. Any later boot stops the run before its next change. */
+    /**
+     * Checks whether the hosts have booted since the power failure was reported. Call it once the boot ids are stored,
+     * so that any later boot stops the run before its next change.
+     */
     void checkBoots(StepContext context, Collection<Target> answering) {
         battery.checkBoots(context.runId(), List.copyOf(answering), context.runner());
     }
 
-    /** In any other stack, the remaining hosts may be the storage of the application that still runs. */
+    /** Only for plain hosts. In another stack, an idle host may provide storage to an application that still runs. */
     @Override
     public boolean appliesTo(StepContext context) {
         if (!context.cluster().stack().id().equals(PLAIN_HOSTS) || !battery.goesOn(context.runId())) {
@@ -123,7 +126,10 @@ public final class BatteryPlans implements HostByHost {
                 && acts.stream().skip(1).noneMatch(act -> act.bean().equals(SharedSteps.HALT_APPLICATIONS));
     }
 
-    /** A node that Quiesce may not shut down blocks a plan. On battery, it must not keep the other nodes on. */
+    /**
+     * Returns the finding for a node where the login may not shut down. It blocks the plan, except in a shutdown on
+     * battery, where one node must not keep all others on.
+     */
     Finding withoutPrivilege(RunScope scope, String node) {
         Lease lease = scope.lease();
         boolean isOnBattery = battery.since(lease.cluster()).isPresent() || battery.isOutlook(lease.runId());
@@ -134,7 +140,10 @@ public final class BatteryPlans implements HostByHost {
                 : Finding.blocks(node, HostCode.MAY_NOT_SHUT_DOWN);
     }
 
-    /** With go-on, the node that Quiesce runs on stays on, instead of blocking the shutdown of the others. */
+    /**
+     * Under the {@code go-on} policy, the node that Quiesce runs on stays on, instead of blocking the shutdown of the
+     * others.
+     */
     Finding sparingEngineHost(String runId, Finding finding) {
         return IdentityCode.ENGINE_HOST.id().equals(finding.code()) && battery.leavesOutAbsent(runId)
                 ? Finding.needsConsent(finding.subject(), BatteryCode.ENGINE_STAYS_ON)

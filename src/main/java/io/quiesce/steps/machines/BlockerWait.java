@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class BlockerWait {
 
-    /** Stands for the blockers that only the command's own check has seen. */
+    /** The message for a blocker that appeared after the probe, and that the command itself detected. */
     public static final String JUST_BEGUN = "a package manager or an inhibitor appeared just before the command";
 
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Probes nodes together with their management controllers. Stores the identity of each node that answers, so that its
- * controller can be verified later, when the node is silent.
+ * Probes nodes together with their BMCs. Stores the identity of each node that answers, so that its BMC can be verified
+ * later, when the node is silent.
  */
 @Sends(
         value = "cat /sys/class/dmi/id/product_uuid",
@@ -59,7 +59,7 @@ final class BmcProbe {
         this.fanOut = fanOut;
     }
 
-    /** The current answers of one node and its controller. */
+    /** The current answers of one node and its BMC. */
     private record NodeAndController(CommandResult host, Optional<ControllerAnswer> controller) {}
 
     /**
@@ -84,7 +84,7 @@ final class BmcProbe {
         return nodes;
     }
 
-    /** Stores the identity of each node that answers, without asking any controller. */
+    /** Stores the identity of each node that answers, without asking any BMC. */
     void remember(Collection<Target> asked, CommandRunner runner) {
         fanOut.over(asked, target -> askIdentity(target, runner)).forEach(this::keepIdentity);
     }

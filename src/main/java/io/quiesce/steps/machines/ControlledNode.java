@@ -7,14 +7,14 @@ import io.quiesce.remote.power.SystemUuid;
 import java.util.Optional;
 
 /**
- * One observation of a node and its management controller, combined with stored facts about them.
+ * One observation of a node and its BMC, combined with stored facts about them.
  *
  * @param machine the SSH address and port; nodes that share them are one machine
  * @param presence whether the node answered over SSH; unknown if it was not asked
  * @param system the UUID that the node itself reported when it last answered
- * @param controller the address that identifies the controller; empty if the node has none
- * @param answer the report of the controller; empty if it was not asked
- * @param changed whether the power at this controller was seen to change with this node
+ * @param controller the address that identifies the BMC; empty if the node has none
+ * @param answer the report of the BMC; empty if it was not asked
+ * @param changed whether this BMC's power state was seen to follow the node going off or on
  */
 record ControlledNode(
         Target node,
@@ -37,7 +37,7 @@ record ControlledNode(
         return !controller.isEmpty();
     }
 
-    /** Whether the node answers and its controller, if any, says "on" or "powering on". Some controllers lag. */
+    /** Whether the node answers and its BMC, if any, says "on" or "powering on". Some BMCs lag. */
     boolean isOn() {
         PowerState state = power().orElse(null);
         boolean hasPower = state instanceof PowerState.On
@@ -45,12 +45,12 @@ record ControlledNode(
         return presence == NodePresence.UP && (!hasController() || hasPower);
     }
 
-    /** Whether the node is down and its controller says "off". */
+    /** Whether the node is down and its BMC says "off". */
     boolean isOff() {
         return presence == NodePresence.DOWN && power().orElse(null) instanceof PowerState.Off;
     }
 
-    /** Whether the node answers although its controller says "off". */
+    /** Whether the node answers although its BMC says "off". */
     boolean isContradictory() {
         return presence == NodePresence.UP && power().orElse(null) instanceof PowerState.Off;
     }

@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Turns the ownership of a cluster's management controllers into findings. Pure.
+ * Turns the ownership of a cluster's BMCs into findings. Pure.
  *
- * @param ownerships the verdict on each node's controller
- * @param places the address of each node's controller
- * @param silent the reason for each controller that was asked and reported no power state
+ * @param ownerships the verdict on each node's BMC
+ * @param places the address of each node's BMC
+ * @param silent the reason for each BMC that was asked and reported no power state
  */
 record ControllerFindings(
         String cluster, Map<Target, Ownership> ownerships, Map<Target, String> places, Map<Target, String> silent) {
 
-    /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
+    /** For a plan that cuts no power, and only asks the BMCs whether nodes are off. */
     List<Finding> ofShutdown() {
         List<Finding> findings = new ArrayList<>(contradictions());
         findings.addAll(silentControllers(BmcCode.SILENT_BEFORE_SHUTDOWN));
@@ -53,7 +53,7 @@ record ControllerFindings(
         return findings;
     }
 
-    /** Why the power of a node is not cut through its controller; empty if it may be. */
+    /** Why the power of a node is not cut through its BMC; empty if it may be. */
     Optional<String> notToCut(Target target) {
         List<Finding> contradictions = contradictions();
         if (!contradictions.isEmpty()) {
@@ -71,13 +71,13 @@ record ControllerFindings(
                         : ControllerSentences.mayCutAnother(places.get(target), target.node()));
     }
 
-    /** Why a node is not switched on through its controller; empty if it may be. */
+    /** Why a node is not switched on through its BMC; empty if it may be. */
     Optional<String> notToSwitchOn(Target target) {
         return Optional.ofNullable(otherOwners().get(target))
                 .map(owner -> ControllerSentences.switchesAnotherOn(places.get(target), owner.node(), target.node()));
     }
 
-    /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
+    /** Reports silent BMCs early. A wrong password costs far more time once the nodes are off. */
     private List<Finding> silentControllers(BmcCode code) {
         List<Finding> findings = new ArrayList<>();
         silent.forEach((target, why) -> findings.add(

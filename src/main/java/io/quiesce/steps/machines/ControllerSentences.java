@@ -2,7 +2,7 @@ package io.quiesce.steps.machines;
 
 import org.jspecify.annotations.Nullable;
 
-/** Says why a controller is not used to switch a node. A place is the address of a controller. */
+/** Explains why a BMC is not used to switch a node. The {@code place} is the BMC's address. */
 final class ControllerSentences {
 
     private ControllerSentences() {}

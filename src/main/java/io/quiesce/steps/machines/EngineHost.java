@@ -11,8 +11,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Holds the ids of the engine's own machine, so that no run switches it off. Addresses cannot identify a machine: it
- * has many, and in the lab all nodes share one.
+ * Holds the machine ids of the host that Quiesce runs on, so that no run switches it off. Addresses cannot identify a
+ * host: it has many, and in the lab all nodes share one.
  */
 @Component
 public final class EngineHost {
@@ -42,7 +42,7 @@ public final class EngineHost {
             try {
                 ids.add(Files.readString(file).strip());
             } catch (IOException notThere) {
-                // a machine without this file is not identified by it
+                // a missing or unreadable file just contributes no id
             }
         }
         ids.removeIf(String::isEmpty);
@@ -52,7 +52,10 @@ public final class EngineHost {
         return Set.copyOf(ids);
     }
 
-    /** Whether the engine runs in the virtual machine with this UUID. Under KVM, systemd also uses it for a new machine id. */
+    /**
+     * Whether the engine runs in the virtual machine with this UUID. Under KVM, systemd also uses it for a new machine
+     * id.
+     */
     public boolean hasUuid(String uuid) {
         String plain = digits(uuid);
         // SMBIOS 2.6 changed the byte order of the first three fields, and hypervisor and guest may disagree

@@ -205,7 +205,7 @@ public final class HostCheck {
         if (going.isEmpty()) {
             return findings;
         }
-        // a swapped BMC shows at both of its nodes, so the nodes that stay on count too
+        // swapped BMCs affect two nodes, so also check the nodes that stay on
         controllers.beforeShutdown(scope.cluster().name(), runner).stream()
                 .filter(finding -> !scope.leaveOut().has(finding.subject()))
                 .forEach(findings::add);

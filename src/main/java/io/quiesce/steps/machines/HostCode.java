@@ -63,7 +63,7 @@ public enum HostCode implements FindingCode {
         return template;
     }
 
-    /** Returns the finding for a node that could not be read. One that refuses a login or shows a key does answer. */
+    /** Returns the code for a failed probe. A refused login or an untrusted host key is not reported as silence. */
     static HostCode of(Reading.NotRead<?> unread) {
         if (!(unread.result() instanceof NotStarted notStarted)) {
             return NO_ANSWER;

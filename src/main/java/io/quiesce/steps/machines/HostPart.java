@@ -1,18 +1,20 @@
 package io.quiesce.steps.machines;
 
-/** The part of a host in a shutdown on battery. */
+/** Whether a shutdown during a power failure still depends on a host. */
 public enum HostPart {
     /** No approved run works on its cluster now. */
     NONE,
-    /** The run has to hear from it: it has just been told to go off. */
+    /** It has been told to shut down, and the run is waiting for that. */
     AWAITED,
-    /** Its data is not safe yet. The run goes on without it only if its BMC proves that waiting cannot save that data. */
+    /**
+     * Its data is not safe yet. The run goes on without it only if its BMC proves that waiting cannot save that data.
+     */
     UNFLUSHED,
     /** The run can go on without it. */
     DISPENSABLE,
     /** Quiesce has left it out. */
     LEFT_OUT,
-    /** Like {@link #LEFT_OUT}, and another turn of its cluster would hold up no other cluster of the site. */
+    /** Like {@link #LEFT_OUT}, and the site can repeat the turn of its cluster without delaying other clusters. */
     LEFT_BEHIND;
 
     public boolean isWorkedOn() {

@@ -57,7 +57,7 @@ final class HostProbe {
      * A host that answered.
      *
      * @param osId its {@code /etc/machine-id}, which a stack may hide with an id of its own; empty if there is none
-     * @param skew how far its clock is off at the least
+     * @param skew a lower bound of its clock offset
      * @param lacks programs that it does not have
      * @param mayNotShutDown whether the login lacks the right to shut it down; false if that was not asked
      */

@@ -17,8 +17,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks that each node has the programs that acts need, a suitable {@code ps} and room for command state. Without this
- * early check, a run would fail halfway.
+ * Checks that each node has the programs that detached jobs need, a suitable {@code ps} and disk space for job
+ * directories. Without this early check, a run would fail halfway.
  */
 @Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
 @Component
@@ -72,7 +72,7 @@ public final class HostTools {
         return findings;
     }
 
-    /** Looks at one node without writing there, so it does not notice a full disk. */
+    /** Checks one node without writing there, so it does not notice a full disk. */
     public static Reading<List<Finding>> lackingReadOnly(Target target, CommandRunner runner) {
         return probe(target, runner, Sections.PRELUDE + LOOK + READ_RIGHTS + Sections.END);
     }

@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class HostWatch {
 
-    /** These take the place of a step and, before there is a shutdown, of a run in the transcript. */
+    /** The step name in the transcript. {@code NO_RUN} serves as the run id until a shutdown has started. */
     private static final String STEP = "Power failure";
 
     private static final String NO_RUN = "power-failure";
@@ -56,13 +56,13 @@ public final class HostWatch {
     private static final Command UPTIME = Command.read("time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10));
     private static final Pattern SECONDS = Pattern.compile("(?m)^(\\d{1,10})\\.(\\d\\d) [\\d.]+$");
 
-    /** Two probes date one boot differently, by the time that they take. */
+    /** The tolerance for comparing boot times, which vary with the latency of the probe. */
     private static final Duration SAME_BOOT = Duration.ofSeconds(15);
 
     /**
      * What to probe.
      *
-     * @param needsAll if false, one host that has been up since {@code since} speaks for its cluster
+     * @param needsAll if false, the rest of a cluster is not probed if its first host has been up since {@code since}
      * @param since when the failure or its shutdown began. What was seen earlier is not carried over
      * @param bmcs the hosts whose BMC is asked although they answer
      * @param bootRequests when Quiesce last rebooted or switched on each host
@@ -81,7 +81,7 @@ public final class HostWatch {
 
     private final Map<String, Probed> probed = new ConcurrentHashMap<>();
 
-    /** The boots that are no sign of a returned power. */
+    /** The boots with a known cause, which therefore do not suggest that the power is back. */
     private final Map<Target, Instant> explainedBoots = new ConcurrentHashMap<>();
 
     private final Instant since;
@@ -146,7 +146,10 @@ public final class HostWatch {
         }
     }
 
-    /** Once the shutdown has powered its peers off, a fenced host would look like a cluster that has booted. */
+    /**
+     * Marks a boot as explained if another host of the cluster stayed up, as after fencing. Otherwise, once the peers
+     * are shut down, that one boot would suggest that the whole cluster has restarted.
+     */
     private void explainFencedHosts(Collection<WatchedHost> hosts, Instant begun) {
         Set<String> stayedUp = hosts.stream()
                 .filter(host -> host.goesOff() && host.isUpSince(begun))
@@ -174,7 +177,7 @@ public final class HostWatch {
         return CommandGate.withoutChanges(transcript.runner(wire, origin, () -> true));
     }
 
-    /** Probes these hosts for a step. Asks only the first if that has been up since the given time. */
+    /** Reads the boot times for a step. If a cluster's first host has been up since that time, the rest are skipped. */
     public List<WatchedHost> boots(
             List<Target> hosts, Instant time, Map<Target, Instant> bootRequests, CommandRunner runner) {
         Scope scope = new Scope(List.of(), false, false, time, List.of(), bootRequests);
@@ -236,7 +239,10 @@ public final class HostWatch {
                 .findFirst();
     }
 
-    /** A request explains one boot. One from before this engine's start explains none, since a boot may have gone unseen. */
+    /**
+     * Whether the boot has a known cause. A reboot or power-on by Quiesce accounts only for the first boot seen after
+     * it. Requests from before this engine started are ignored, because their boot may have been missed.
+     */
     private boolean isExplained(Target target, Instant boot, Scope scope) {
         Instant request = scope.bootRequests().get(target);
         if (request != null && !request.isBefore(since) && !boot.plus(SAME_BOOT).isBefore(request)) {

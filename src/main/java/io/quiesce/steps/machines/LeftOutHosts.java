@@ -94,7 +94,10 @@ public final class LeftOutHosts {
         });
     }
 
-    /** Takes hosts out of an approved shutdown, or out of the runs of a site's clusters. Each step notices that in its next round. */
+    /**
+     * Takes hosts out of an approved shutdown, or out of the runs of a site's clusters. Each step notices that in its
+     * next round.
+     */
     public void goOnWithout(String shutdown, List<Target> hosts) {
         for (Lease lease : working(shutdown)) {
             List<String> nodes = hosts.stream()
@@ -133,8 +136,9 @@ public final class LeftOutHosts {
     }
 
     /**
-     * Whether the step has failed on a host that was left out since, or while such a host died. A retry also accepts a
-     * reboot and vouches for unclear hosts, which only a person may do.
+     * Whether the step may be retried automatically, because it failed on a host that has since been left out, or at
+     * about the time such a host died. False for an unexpected reboot, or if other hosts are in an unknown state: a
+     * retry accepts those, which only a person may do.
      */
     public boolean explains(StepFailures.FailedStep step) {
         Failure failure = step.failure();
@@ -150,7 +154,7 @@ public final class LeftOutHosts {
                         || host.getValue().isBefore(step.until().plus(NOTICED_WITHIN)));
     }
 
-    /** Returns the hosts that have a part in the shutdown of a cluster or site. */
+    /** Returns the status of each host that the shutdown of a cluster or site works on, or has left out. */
     public Map<Target, HostPart> partsIn(String shutdown) {
         Map<Target, HostPart> parts = new HashMap<>();
         for (Lease lease : working(shutdown)) {
@@ -173,7 +177,7 @@ public final class LeftOutHosts {
         return parts;
     }
 
-    /** A host that was told to go off is meant to fall silent, until the wait for that has failed. */
+    /** Returns the hosts that were told to shut down, whose silence is expected. Omits those where that wait failed. */
     private Set<String> awaited(String runId) {
         Set<String> nodes = new HashSet<>(transcript.powerOffRequests(runId).keySet());
         failures.latest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));

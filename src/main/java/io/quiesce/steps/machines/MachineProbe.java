@@ -11,7 +11,7 @@ import io.quiesce.run.lease.SeenMachine;
 import java.time.Duration;
 import java.util.List;
 
-/** Asks a node which machine it is, and in which boot. */
+/** Reads a node's host name, machine id and boot id. */
 @Sends(value = "cat /etc/machine-id, hostname", source = "systemd 252, machine-id(5); hostname(1)", seen = "252")
 final class MachineProbe {
 

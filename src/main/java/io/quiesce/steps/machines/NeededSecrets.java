@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** The pre-flight check of the secrets that the commands of a plan name. Others play no part. */
+/** Checks that the secrets used by a plan's commands are available. Other secrets are not fetched. */
 @Component
 final class NeededSecrets {
 

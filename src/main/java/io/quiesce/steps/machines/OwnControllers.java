@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * Verifies that each management controller in the inventory belongs to its node. The check runs for each plan, and
- * again before power is cut. {@link Ownership} defines what counts as proof.
+ * Verifies that each BMC in the inventory belongs to its node. The check runs for each plan, and again before power is
+ * cut. {@link Ownership} defines what counts as proof.
  */
 @Component
 public final class OwnControllers {
@@ -41,7 +41,7 @@ public final class OwnControllers {
         this.transcript = transcript;
     }
 
-    /** Stores the identities of the nodes, so that their controllers can be verified when the nodes are silent. */
+    /** Stores the identities of the nodes, so that their BMCs can be verified when the nodes are silent. */
     public void remember(String cluster, CommandRunner runner) {
         List<Target> controlled =
                 nodes(cluster).stream().filter(this::hasController).toList();
@@ -90,8 +90,8 @@ public final class OwnControllers {
     }
 
     /**
-     * Stores the power state of all nodes before a run switches one, to see later which controller follows that node.
-     * Stores nothing if several nodes are switched, the controller is already proved, or another run holds a lease.
+     * Stores the power state of all nodes before a run switches one, to see later which BMC follows that node. Stores
+     * nothing if several nodes are switched, the BMC is already proved, or another run holds a cluster lock.
      */
     public void beforeChange(String runId, Collection<Target> switched, CommandRunner runner) {
         controllers.keepBefore(runId, Map.of());
@@ -107,12 +107,12 @@ public final class OwnControllers {
         controllers.keepBefore(runId, power);
     }
 
-    /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
+    /** Probes again after a node has gone off. Records the proof if the change proves its BMC. */
     public void wentOff(String runId, Target target, CommandRunner runner) {
         proveByChange(runId, target, ObservedPower.ON, runner);
     }
 
-    /** Probes again after a node has come up. Records the proof if the change proves its controller. */
+    /** Probes again after a node has come up. Records the proof if the change proves its BMC. */
     public void cameUp(String runId, Target target, CommandRunner runner) {
         proveByChange(runId, target, ObservedPower.OFF, runner);
     }

@@ -9,31 +9,31 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether the management controller that the inventory names for a node is the node's own. Pure.
+ * Whether the BMC that the inventory names for a node is the node's own. Pure.
  *
- * <p>Two things count as proof: the controller reports the node's UUID, or its power state changed with the node. A
- * name that the controller shows proves nothing, because people enter such names.
+ * <p>Two things count as proof: the BMC reports the node's UUID, or its power state changed with the node. A name that
+ * the BMC shows proves nothing, because people enter such names.
  */
 sealed interface Ownership {
 
-    /** The controller belongs to the node. */
+    /** The BMC belongs to the node. */
     record Own() implements Ownership {}
 
     /** There is no evidence either way. */
     record Unproved() implements Ownership {}
 
-    /** The controller reports the UUID of another node. */
+    /** The BMC reports the UUID of another node. */
     record OfAnother(Target owner) implements Ownership {}
 
     /**
-     * The controller says "off", but the node answers.
+     * The BMC says "off", but the node answers.
      *
-     * @param owner the node that the controller belongs to, if its UUID identifies one
+     * @param owner the node that the BMC belongs to, if its UUID identifies one
      */
     record Contradicted(Optional<Target> owner) implements Ownership {}
 
     /**
-     * Decides for each node that has a controller.
+     * Decides for each node that has a BMC.
      *
      * @param all every node of the inventory, since a UUID that two machines show proves nothing
      */
@@ -59,7 +59,7 @@ sealed interface Ownership {
         return !owners.isEmpty() || node.changed() ? new Own() : new Unproved();
     }
 
-    /** Returns the nodes whose machine has this UUID; none if several machines or controllers report it. */
+    /** Returns the nodes whose machine has this UUID; none if several machines or BMCs report it. */
     private static List<ControlledNode> owners(SystemUuid uuid, Collection<ControlledNode> all) {
         List<ControlledNode> owners = all.stream()
                 .filter(node -> node.system().filter(uuid::equals).isPresent())

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PlannedReboots {
 
-    /** Where the first node that answers speaks for all, one may be rebooting. */
+    /** How many nodes to check for a step that needs only one answer. The first may be the one that reboots. */
     private static final int CANDIDATES = 2;
 
     private final NodeReboots reboots;
@@ -51,8 +51,8 @@ final class PlannedReboots {
     }
 
     /**
-     * Returns the nodes to check. A diagram that only reboots gets those that its steps use, or a series would probe
-     * every node for every node.
+     * Returns the nodes for the host check. For a diagram that reboots but shuts nothing down, these are only the nodes
+     * that its steps use. Otherwise each turn of a series would probe the whole cluster.
      */
     static List<String> nodesToCheck(List<DrawnAct> acts, RunScope scope) {
         List<String> all = scope.cluster().nodeNames();

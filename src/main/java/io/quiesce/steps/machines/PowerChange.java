@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Decides whether exactly one node changed its power state between two probes. Only such a change proves that a
- * controller belongs to the node. Pure.
+ * Decides whether exactly one node changed its power state between two probes. Only such a change proves that a BMC
+ * belongs to the node. Pure.
  *
- * <p>If two nodes with swapped controllers both go off, each controller seems to follow its node. Every other node's
- * power must therefore be known and unchanged. That rules out any swap within the cluster.
+ * <p>If two nodes with swapped BMCs both go off, each BMC seems to follow its node. Every other node's power must
+ * therefore be known and unchanged. That rules out any swap within the cluster.
  */
 final class PowerChange {
 
     private PowerChange() {}
 
-    /** The power of a node, as both the node and its controller say. */
+    /** The power of a node, as both the node and its BMC say. */
     enum ObservedPower {
         ON,
         OFF,
-        /** Node and controller disagree, or the state of one is unknown. */
+        /** Node and BMC disagree, or the state of one is unknown. */
         UNCLEAR
     }
 
@@ -38,7 +38,7 @@ final class PowerChange {
     }
 
     /**
-     * Whether the change of this node proves its controller.
+     * Whether the change of this node proves its BMC.
      *
      * @param before each node of the cluster, before the node was switched
      * @param after the same nodes, after it had gone off or come up

@@ -6,7 +6,10 @@ import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.runbooks.questions.DecisionRule;
 import org.springframework.stereotype.Component;
 
-/** Refuses to skip a reboot. The diagram would skip the interrupted step, about which nobody was asked. */
+/**
+ * Refuses <i>Skip</i> as the answer to an unexpected reboot. The diagram would skip the interrupted step, which the
+ * question was not about.
+ */
 @Component
 final class RebootRule implements DecisionRule {
 

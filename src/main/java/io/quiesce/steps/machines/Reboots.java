@@ -22,13 +22,13 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells the reboots that a run asked for, or that a person accepted, from all others. After any other reboot the plan
- * may no longer fit: halted services run again, and a power failure may be over. Thread-safe.
+ * Detects unexpected reboots: those that the run did not request and nobody has accepted. After one, the plan may no
+ * longer fit, because stopped services run again and a power failure may be over. Thread-safe.
  */
 @Component
 public final class Reboots {
 
-    /** Marks the boots among the objects of a decision. */
+    /** The prefix of a decision's objects that stand for boots. */
     static final String OBJECT_PREFIX = "boot:";
 
     private static final String STEP = "Check for reboots";
@@ -47,7 +47,7 @@ public final class Reboots {
     }
 
     /**
-     * Whether the machine has rebooted without the run asking for it. Any other boot becomes the known one.
+     * Whether the host has rebooted unexpectedly. The id of a requested or accepted boot is stored as the known one.
      *
      * @param strict whether a node that the run told to go down should have stayed down
      */
@@ -65,7 +65,10 @@ public final class Reboots {
         return false;
     }
 
-    /** Probes every node that should still be in its known boot. Steps deal with silent nodes and other machines. */
+    /**
+     * Probes the nodes that should not have rebooted, and returns those that have. Unreachable nodes and nodes with a
+     * different machine identity are left to the steps.
+     */
     List<SeenMachine> unexpected(String runId, String cluster, CommandRunner runner, boolean strict) {
         List<Target> targets = Target.listOf(cluster, boots.nodes(runId, strict));
         if (targets.isEmpty()) {
@@ -80,7 +83,10 @@ public final class Reboots {
                 .toList();
     }
 
-    /** Call it before the command is sent, since the engine may die right after. Returns false if it was requested before. */
+    /**
+     * Marks the node's next boot as expected, and returns false if it already was. Call it before the command is sent,
+     * since the engine may die right after.
+     */
     boolean request(String runId, String node) {
         boolean isNew = boots.of(runId, node).filter(KnownBoot::rebootRequested).isEmpty();
         boots.setRebootRequested(runId, node, true);
@@ -91,7 +97,7 @@ public final class Reboots {
         boots.setRebootRequested(runId, node, false);
     }
 
-    /** The run switches the node on or waits for it, so its next boot is expected, whoever presses the button. */
+    /** Accepts the node's next boot, whoever powers it on. For a node that the run switches on or waits for. */
     public void awaitBoot(String runId, String node) {
         boots.forget(runId, node);
     }
@@ -117,8 +123,8 @@ public final class Reboots {
     }
 
     /**
-     * Builds the question. Its objects are boots, so that the answer covers no later reboot. It marks no node as silent,
-     * so no automatic retry answers it.
+     * Builds the failure for unexpected reboots. Its objects are boot ids, so that the answer covers no later reboot.
+     * It marks no node as silent, so it is never retried automatically.
      */
     static Failure failure(List<SeenMachine> rebooted) {
         List<String> nodes = rebooted.stream().map(SeenMachine::node).toList();

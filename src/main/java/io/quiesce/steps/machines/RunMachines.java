@@ -32,9 +32,9 @@ final class RunMachines {
     }
 
     /**
-     * Stores and locks the machines, and returns the findings about them. Left-out nodes are only locked, since the plan
-     * relies on their staying as they are. A repeated check keeps the first boot ids: an approval that is carried over
-     * must not accept a reboot.
+     * Stores and locks the machines, and returns the findings about them. Left-out nodes are only locked, since the
+     * plan relies on their staying as they are. A repeated check keeps the first boot ids: an approval that is carried
+     * over must not accept a reboot.
      */
     List<Finding> keep(String runId, RunScope scope, List<SeenMachine> seen) {
         String cluster = scope.cluster().name();

@@ -60,7 +60,10 @@ final class SameMachines implements MachineCheck {
         return context.runner().sendingThrough(new Guarded(context, canAsk(step))::run);
     }
 
-    /** Diagrams lead no failure of the clean-up or the health check to a person. The next step asks in their place. */
+    /**
+     * Whether a failure of this step reaches a person. Those of the clean-up and the health check do not, so a reboot
+     * is reported by the next step instead.
+     */
     private static boolean canAsk(Step step) {
         Described described = step.getClass().getAnnotation(Described.class);
         return described != null && described.raisesStepFailed() && !described.refusesOnly();
@@ -137,8 +140,9 @@ final class SameMachines implements MachineCheck {
         }
 
         /**
-         * Asks at once, unless changes may be under way on other nodes. The step has to see those to their end, so it
-         * only learns that this node was refused. The question then comes with its next try.
+         * Returns why the change is refused if the node has rebooted unexpectedly. Normally it throws instead, so that
+         * a person is asked at once. But the step must first finish the changes that may be running on other nodes; the
+         * question then comes with its next attempt.
          *
          * @param shutsDown whether the change is a shutdown. A node that came back after one is not shut down again
          *     unasked, since its applications may have started

@@ -19,7 +19,7 @@ import org.springframework.util.ConcurrentLruCache;
 @Component
 public final class SeriesReadings {
 
-    /** Only the plans that are being made need theirs. Readings that were dropped are taken again. */
+    /** A small cache is enough: only series that are being planned need it, and evicted readings are taken again. */
     private final ConcurrentLruCache<List<String>, Readings> byPlanning =
             new ConcurrentLruCache<>(8, any -> new Readings());
 

@@ -70,7 +70,8 @@ public final class ShutdownNodes {
     }
 
     /**
-     * Lets a shutdown that was broken off be finished: leaves out the nodes that block its first plan and are proved to be off.
+     * Lets a new run complete an interrupted shutdown. Before its first plan, leaves out the unreachable nodes that
+     * would block it, if their BMCs report them off.
      *
      * @return whether any node was left out, so that the checks must be repeated
      */
@@ -101,7 +102,8 @@ public final class ShutdownNodes {
     }
 
     /**
-     * Returns the state of each node if none of them answers, and otherwise nothing. Probes one node first, so that a running cluster is not kept waiting.
+     * Returns the state of each node if none of them answers, and otherwise nothing. Probes one node first, so that a
+     * running cluster is not kept waiting.
      */
     public Optional<List<Sighting>> ifAllSilent(List<Target> nodes, CommandRunner runner) {
         if (nodes.isEmpty()) {

@@ -8,12 +8,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a host shows during a power failure. Pure.
+ * The observed state of a host during a power failure. Pure.
  *
  * @param goesOff whether the shutdown of its cluster powers it off. A client, for example, stays on
  * @param bootedAt empty if it is silent, or its uptime cannot be read
  * @param isBootExplained whether Quiesce has caused that boot, or a peer was seen to stay up through it
- * @param isPatching whether a patch of ours is not seen to have ended
+ * @param isPatching whether a patch that Quiesce started may still be running
  * @param silence the time from the first probe that it has missed to the latest
  */
 public record WatchedHost(

@@ -95,7 +95,7 @@ public final class OpenChangeProbe {
         return findings;
     }
 
-    /** Returns a blocking finding for each of these nodes whose patch is not seen to have ended. */
+    /** Returns a blocking finding for each of these nodes whose patch may still be running. */
     public List<Finding> runningPatches(StepContext context, Collection<Target> going) {
         List<String> nodes = going.stream().map(Target::node).toList();
         closeEnded(context, patches(context, nodes));
@@ -104,7 +104,7 @@ public final class OpenChangeProbe {
                 .toList();
     }
 
-    /** Whether a patch that this run has sent to the node is not seen to have ended. */
+    /** Whether a patch that this run has sent to the node may still be running. */
     public boolean hasOwnPatch(StepContext context, Target target) {
         boolean isOwn = changes.entries(target.cluster()).stream()
                 .anyMatch(entry -> entry.runId().equals(context.runId())

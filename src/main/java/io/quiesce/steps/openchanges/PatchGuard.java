@@ -27,8 +27,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
- * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node from
- * being rebooted or shut down. Thread-safe.
+ * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node
+ * from being rebooted or shut down. Thread-safe.
  */
 @Component
 final class PatchGuard implements MachineCheck {
@@ -36,7 +36,7 @@ final class PatchGuard implements MachineCheck {
     /** The short id of the command that patches a node. */
     private static final String PATCH = "patch";
 
-    /** The short ids of the requests to go down. One that still runs alters no data, and may be repeated. */
+    /** The short ids of reboot and power-off requests. A running one alters no data, so it does not block another. */
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
 
     private final OpenChanges changes;
@@ -122,7 +122,7 @@ final class PatchGuard implements MachineCheck {
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {
             Reading<JobState> job = RunningJob.state(target, patch, context.runner());
             if (job instanceof Reading.NotRead<JobState> unknown) {
-                // only its BMC can bring a silent node back, and a forced power-off has its own two people
+                // allow BMC requests: nothing else can revive a silent node, and a forced power-off needs two people
                 return command.kind() == Command.Kind.POWER
                         ? Optional.empty()
                         : Optional.of(

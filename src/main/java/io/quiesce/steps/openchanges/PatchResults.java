@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.springframework.stereotype.Component;
 
-/** Closes the entry of a patch that has ended. A failure stays open until a patch repairs it, or a person accepts it. Thread-safe. */
+/**
+ * Closes the entry of a patch that has ended. A failure stays open until a patch repairs it, or a person accepts it.
+ * Thread-safe.
+ */
 @Component
 public final class PatchResults {
 
@@ -60,7 +63,9 @@ public final class PatchResults {
                 failure.change().phrase());
     }
 
-    /** Closes the node's failures that the run's approver has accepted. On battery, nobody may have read the warning. */
+    /**
+     * Closes the node's failures that the run's approver has accepted. On battery, nobody may have read the warning.
+     */
     public void closeAccepted(StepContext context, String node) {
         changes.entries(context.lease().cluster()).stream()
                 .filter(entry -> entry.change().is(OpenChange.FAILED_PATCH)

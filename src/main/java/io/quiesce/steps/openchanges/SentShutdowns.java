@@ -35,7 +35,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SentShutdowns {
 
-    /** After this long, systemd forces a shutdown that it has begun (JobTimeoutSec of poweroff.target and reboot.target). */
+    /**
+     * After this long, systemd forces a shutdown that it has begun (JobTimeoutSec of poweroff.target and
+     * reboot.target).
+     */
     static final Duration IGNORED_AFTER = Duration.ofMinutes(30);
 
     private final OpenChanges changes;
@@ -43,7 +46,7 @@ public final class SentShutdowns {
 
     public SentShutdowns(OpenChanges changes, FanOut fanOut, Inventory inventory) {
         this.changes = changes;
-        // each caller stores its own sightings, and a status run is stricter about "off" than the probe
+        // no listener: callers store node states themselves, and a status run is stricter about "off" than the probe
         this.presence = new PresenceProbe(fanOut, inventory, (target, seen) -> {});
     }
 
@@ -74,7 +77,7 @@ public final class SentShutdowns {
                 .collect(Collectors.toCollection(TreeSet::new));
         boolean isNew = commands.add(new Origin(context.runId(), context.workId(), context.step(), context.person())
                 .actId(target.node(), request.id()));
-        // a reboot that is sent again under its id only polls the first copy, and may bring its late refusal
+        // resending a reboot under the same id only polls the first job, which may report a late refusal
         boolean isPoll = isReboot && !isNew;
         if (!isPoll) {
             changes.open(context, change.withDetail(Json.write(new SentRequests(bootId, commands))));

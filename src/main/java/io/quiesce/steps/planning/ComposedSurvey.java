@@ -8,21 +8,21 @@ import io.quiesce.run.step.StepContext;
 import java.util.List;
 
 /**
- * A survey whose plan is made of the plans of other runs. A repetition has new runs, and merges their findings in
- * another way, so two such plans are compared part by part.
+ * A pre-flight step whose plan consists of the plans of child runs, its parts. Repeating it starts new runs and may
+ * merge their findings differently, so two such plans are compared part by part.
  */
 public interface ComposedSurvey extends PlanSurvey {
 
-    /** Begins the id of each check that a part has made. */
+    /** The id prefix of the checks that come from child plans. */
     String PART_CHECK = "part:";
 
-    /** Whether an earlier round of this piece of work has begun the survey. */
+    /** Whether an earlier round of this work item has begun the pre-flight checks. */
     boolean isUnderWay(StepContext context);
 
     /** Like {@link #run}, with the inputs that made the stored plan. */
     Outcome repeat(StepContext context);
 
-    /** Returns a plan of this survey without the runs and the findings of its parts. */
+    /** Returns the plan without the run ids and findings of its child plans. */
     Surveyed withoutParts(Surveyed plan);
 
     /** Returns what needs a new approval in the parts that both plans have. */

@@ -6,14 +6,14 @@ import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Lists the acts that a run's diagram defines itself, in addition to the plan of its stack. */
+/** Plans the commands, checks and waits that a run's diagram defines, in addition to the plan of its stack. */
 @FunctionalInterface
 public interface DrawnActs {
 
     /** Lists the steps of the diagram, each transformed by {@code given} first. */
     DrawnPlan of(String runId, UnaryOperator<DrawnAct> given);
 
-    /** Returns the rows alone. They need not have their status or their marks. */
+    /** Returns only the rows, possibly without their {@code RowStatus} and {@code RowMark}. */
     default List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAct> given) {
         return of(runId, given).rows();
     }

@@ -48,7 +48,10 @@ final class DrawnPlanView {
     /** A row with the index of its task in the diagram's sequence. */
     private record PositionedRow(int position, PlanRow row) {}
 
-    /** A row whose task the diagram lacks, such as a removed one, stays behind its predecessor. */
+    /**
+     * Sorts all rows by the position of their task in the diagram. A row without such a task, for example a removed
+     * one, stays after its predecessor.
+     */
     private static List<PlanRow> inExecutionOrder(
             List<PlanRow> ofStack, List<DrawnRow> drawn, List<StepPosition> sequence) {
         List<PositionedRow> rows = new ArrayList<>();
@@ -83,7 +86,7 @@ final class DrawnPlanView {
                 .orElse(from);
     }
 
-    /** Only a step that is still to come gets a number. Rows of the stack that shared one still do. */
+    /** Numbers the steps that have yet to run. Rows of the stack that shared a number still share one. */
     private static List<PlanRow> numbered(List<PlanRow> rows) {
         List<PlanRow> steps = new ArrayList<>();
         int number = 0;
@@ -119,7 +122,7 @@ final class DrawnPlanView {
         return new PlanRow(order, row.where(), null, row.description(), row.kind(), step);
     }
 
-    /** A label may say anything, so the condition itself stands beside the command. */
+    /** Adds the branch condition to the settings shown, because a branch's label need not match its expression. */
     private static List<String> settings(DrawnRow row) {
         String condition = ExpressionWords.condition(row.when());
         return condition.equals(ExpressionWords.labels(row.when()))

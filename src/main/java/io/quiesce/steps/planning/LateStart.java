@@ -7,7 +7,7 @@ import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@link RenewOldPlan} does for a {@link WaitingRun}. */
+/** Lets {@link RenewOldPlan} hold a {@link WaitingRun} until its start time and take its cluster lock. */
 public interface LateStart {
 
     /** The bean name of the step at which such a run waits. */
@@ -18,9 +18,9 @@ public interface LateStart {
     /** Takes the cluster lock if it is time. Returns empty once the run holds it, and otherwise the next round. */
     Optional<Outcome> awaitLock(StepContext context, WaitingRun run);
 
-    /** Returns what has happened while the run waited, and needs a person although the plan is the same. */
+    /** Returns the events during the wait that need a new approval even if the plan is unchanged. */
     List<PlanChange> eventsSinceStart(WaitingRun run);
 
-    /** From now on the run is like any other. */
+    /** Ends the waiting state, so that the run may send changes. */
     void begin(String runId);
 }

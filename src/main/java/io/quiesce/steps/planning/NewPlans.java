@@ -37,7 +37,7 @@ public final class NewPlans {
     /**
      * Stores the plan of a stack together with the diagram's own commands, replacing any earlier plan of the run.
      *
-     * @param survey the step that made the plan, recorded so that the survey can be repeated
+     * @param survey the step that made the plan, recorded so that the pre-flight checks can be repeated
      * @param view the stack's part of the plan, uncut
      */
     public ShownPlan keep(String runId, Surveyed plan, PlanSurvey survey, PlanView view) {

@@ -77,7 +77,7 @@ public final class ParentApproval implements StandingApproval {
     }
 
     /**
-     * Returns what the plan of a child holds beyond an approved one; empty if that approval covers it.
+     * Returns how a child's plan exceeds the one approved for it; empty if the approval covers it.
      *
      * @param notedAgain findings of the child that a renewed plan of its parent shows as notes
      */

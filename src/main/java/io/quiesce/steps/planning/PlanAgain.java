@@ -46,7 +46,9 @@ public final class PlanAgain implements EarlierComparison {
                 .or(() -> Optional.of("the step " + context.step()));
     }
 
-    /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
+    /**
+     * Plans the step again with its current inputs. Returns one list of rows for each call that reaches its task id.
+     */
     private Collection<List<DrawnRow>> intendedRows(StepContext context, String bean) {
         Set<String> elements = new TreeSet<>();
         List<DrawnRow> all = drawn.rowsOf(context.runId(), act -> {
@@ -55,7 +57,7 @@ public final class PlanAgain implements EarlierComparison {
             }
             elements.add(act.qualifiedId());
             Map<String, String> inputs = new HashMap<>(context.inputs());
-            // a task of the same id in another phase must go on naming its own answer
+            // a task with the same id in another phase keeps its own keepAs name
             inputs.put("keepAs", act.input("keepAs"));
             return act.with(inputs);
         });

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * How long a plan stays valid.
  *
- * @param freshFor the age at approval from which a plan is surveyed again; zero means always
+ * @param freshFor the age at approval from which the pre-flight checks are repeated; zero means always
  */
 @ConfigurationProperties("quiesce.plan")
 public record PlanSettings(@DefaultValue("15m") Duration freshFor) {

@@ -101,7 +101,7 @@ final class RenewOldPlan implements Step {
 
     /** @param waited the run, if its plan was approved while it waited for its time */
     private Outcome check(StepContext context, StoredPlan plan, Optional<WaitingRun> waited) {
-        // the plan is unapproved if the engine was killed between the second survey and the end of this step
+        // the plan is unapproved if the engine was killed after the repeated checks, before this step ended
         if (waited.isEmpty() && plan.approvedBy() != null && isFresh(plan, context.now())) {
             return Outcome.done();
         }
@@ -159,7 +159,7 @@ final class RenewOldPlan implements Step {
         List<PlanChange> changes =
                 new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.document()), ownChecks(fresh)));
         waited.map(lateStart::eventsSinceStart).ifPresent(changes::addAll);
-        // as in a series, an approval that was given for a later time also covers less
+        // as in a series, the approval of a scheduled run also covers a plan that does less
         BiFunction<WholePlan, WholePlan, List<PlanChange>> rule =
                 waited.isPresent() ? PlanChanges::beyond : PlanChanges::between;
         if (survey instanceof ComposedSurvey composed) {
@@ -168,7 +168,7 @@ final class RenewOldPlan implements Step {
                     new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
                     new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
         } else {
-            // an earlier release listed less of the same diagram, which is no change of the plan
+            // an earlier release listed fewer rows for the same diagram, which is not a change of the plan
             boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
                     && ReleasedRows.areSame(before.drawn(), now.drawn());
             changes.addAll(rule.apply(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));

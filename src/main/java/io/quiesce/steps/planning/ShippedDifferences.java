@@ -72,7 +72,7 @@ public final class ShippedDifferences {
         }
     }
 
-    /** Returns the most rows that keep their shipped order: a longest increasing subsequence. */
+    /** Returns the largest set of rows that keep their shipped order: a longest increasing subsequence. */
     private static Set<Integer> inOrder(int[] original) {
         TreeMap<Integer, Integer> tails = new TreeMap<>();
         int[] previous = new int[original.length];
@@ -99,7 +99,7 @@ public final class ShippedDifferences {
         return removed;
     }
 
-    /** A value that is not known yet names the step that asks for it, and a new label there is no change. */
+    /** Removes step labels from unresolved placeholders, so that renaming the supplying step is not a difference. */
     private static String withoutLabels(DrawnRow row) {
         return LABEL_IN_GAP.matcher(row.command()).replaceAll("$1");
     }

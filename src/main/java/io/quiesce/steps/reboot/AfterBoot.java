@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Asks a person about a node that has come back worse than it went, before the run returns it to service. */
+/**
+ * Checks rebooted nodes for a changed host name, newly failed units and the need for another reboot. A person must
+ * accept these before the run returns the node to service.
+ */
 @Component
 final class AfterBoot {
 
@@ -95,7 +98,7 @@ final class AfterBoot {
                                 + Naming.firstFew(units, MAX_NAMED)));
     }
 
-    /** Only a run that relies on the needed line asks about an unknown answer. */
+    /** Reports a node that still needs a reboot. An unknown answer counts only in a run with {@code onlyIfNeeded}. */
     private static void checkNeed(StepContext context, Target target, Reading<RebootNeed> need, Surprises surprises) {
         if (need instanceof Reading.NotRead<RebootNeed> unknown) {
             if (RebootOption.ONLY_IF_NEEDED.isOn(context.lease().settings())) {

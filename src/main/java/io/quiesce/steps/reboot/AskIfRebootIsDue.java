@@ -44,7 +44,7 @@ final class AskIfRebootIsDue implements Step {
             return due(true);
         }
         List<String> nodes = NodeSelector.namesIn(named);
-        // the way through the reboot also puts a node back into service
+        // a node with open changes counts as due, because the reboot path also returns it to service
         if (!changes.on(context.cluster().name(), nodes).isEmpty()
                 || !RebootNeeded.notNeeded(
                                 context, Target.listOf(context.cluster().name(), nodes))
@@ -56,7 +56,7 @@ final class AskIfRebootIsDue implements Step {
             reboots.keep(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
             context.note(node + " needs no reboot.");
         }
-        // a diagram that goes on to the reboot all the same asks afresh
+        // close the records, so that a diagram that continues to the reboot anyway checks again
         reboots.close(context.runId(), nodes, context.workId());
         return due(false);
     }

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** What keeps the nodes of one round of a step from finishing. Not thread-safe. */
+/** Collects the problems of nodes during one round of a step, and turns them into one failure. Not thread-safe. */
 final class NodeProblems {
 
-    /** These get a few more probes. A command can fail because the node is going down already. */
+    /** Failures that are retried a few times. A command can fail just because the node is already going down. */
     private static final Set<FailureReason> MAY_PASS = Set.of(NO_ANSWER, NOT_SENT, NODE_BUSY, REBOOT_NOT_REQUESTED);
 
     private final Map<Target, String> texts = new TreeMap<>();

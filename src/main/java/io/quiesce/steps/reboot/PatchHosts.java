@@ -169,7 +169,10 @@ final class PatchHosts implements Step {
         return judge(context, sent);
     }
 
-    /** A user's own line has no dry run, so only its result shows whether it has left the stack alone. */
+    /**
+     * Checks that the patch has not changed the stack's packages. A custom patch command has no dry run, so this can
+     * only be verified afterwards.
+     */
     private Optional<Outcome> comparePackages(StepContext context, List<Target> chosen) {
         List<String> patterns = packages.of(context);
         Map<Target, List<String>> before = new TreeMap<>();
@@ -203,7 +206,7 @@ final class PatchHosts implements Step {
         return unread.outcome(name(), SKIPPING, failure -> failure).or(() -> surprises.outcome(name(), ACCEPTING));
     }
 
-    /** The copy of an earlier try is replaced once it has failed. */
+    /** Whether to use this job's result. A failed job of an earlier attempt is ignored, so the patch is sent again. */
     private static boolean counts(SentChange change) {
         return change.isOwn() || change.mayStillRun() || hasSucceeded(change);
     }

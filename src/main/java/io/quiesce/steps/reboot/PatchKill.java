@@ -41,8 +41,8 @@ final class PatchKill implements DecisionRule {
     }
 
     /**
-     * Kills the patches that two people have given up. The step then fails, so that they can repair the node before it
-     * is patched again. Returns empty if no such patch runs any more.
+     * Kills the patches that two people have chosen to kill. The step then fails, so that they can repair the node
+     * before it is patched again. Returns empty if no such patch runs any more.
      */
     Optional<Outcome> ifConfirmed(StepContext context, String step) {
         NodeProblems problems = new NodeProblems();

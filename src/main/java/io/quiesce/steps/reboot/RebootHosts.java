@@ -153,7 +153,9 @@ final class RebootHosts implements Step {
             this.approved = machines.of(context.runId());
         }
 
-        /** Returns empty once every node is back or needs no reboot. A failure waits for the nodes that are under way. */
+        /**
+         * Returns empty once every node is back or needs no reboot. A failure waits for the nodes that are under way.
+         */
         Optional<Outcome> over(List<Target> chosen) {
             chosen.forEach(
                     target -> reboots.put(target, records.current(context.runId(), target.node(), context.workId())));
@@ -209,7 +211,10 @@ final class RebootHosts implements Step {
                     : Optional.empty();
         }
 
-        /** Leaves a node due only if no command has reached it, or it refused that of an earlier try. */
+        /**
+         * Removes the nodes that already have the reboot command from {@code due}. A node stays due if it refused the
+         * command of an earlier attempt.
+         */
         private void followEarlierRequests(Map<Target, Boot> due) {
             List<Target> requested =
                     due.keySet().stream().filter(target -> !isPlanned(target)).toList();
@@ -221,7 +226,7 @@ final class RebootHosts implements Step {
                     }));
         }
 
-        /** A refusal stands even if the node cannot be asked for it again. */
+        /** Returns the last reboot request. A recorded refusal counts even if the node can no longer report it. */
         private Optional<SentChange> earlierRequest(Target target) {
             Command command = command(target);
             return changes.recordedExit(context, target, command)
@@ -269,7 +274,7 @@ final class RebootHosts implements Step {
 
         private void answered(Target target, CommandResult result) {
             if (BlockerProbe.hasStopped(result)) {
-                // the record comes first: a request that counts as sent would be started again by its next poll
+                // update the record first: without its job directory, polling a sent request would start it again
                 keep(target, rebootOf(target).withdrawn());
                 boots.withdrawRequest(context.runId(), target.node());
                 context.runner().forget(target, command(target).id());
@@ -286,7 +291,9 @@ final class RebootHosts implements Step {
             heed(target, RebootVerdict.stillUp(timing(target)));
         }
 
-        /** {@link AfterBoot} asks about the name, unless it is that of another node. */
+        /**
+         * Accepts a new host name for now, unless it is that of another node. {@link AfterBoot} asks a person about it.
+         */
         private void cameBackRenamed(Target target, Boot boot) {
             NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
             if (MachineFindings.of(List.of(found), context.cluster().nodeNames(), Map.of())
@@ -301,7 +308,7 @@ final class RebootHosts implements Step {
             NodeReboot before = rebootOf(target);
             boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
             keep(target, before.rebooted(boot.kernel(), boot.id()));
-            // a command whose answer went down with the node is held, and would keep its directory beyond the step
+            // release the job if its result was lost in the reboot, or its directory would outlive the step
             changes.release(context, target, command(target));
             context.note("%s has rebooted. Kernel before: %s, now: %s."
                     .formatted(target.node(), before.kernelBefore(), boot.kernel()));

@@ -26,7 +26,7 @@ public final class RebootNeeded {
         return notNeeded(context, targets, finding -> {});
     }
 
-    /** @param plan gets what a plan should say about those nodes */
+    /** @param plan receives the findings about the returned nodes */
     public static List<String> notNeeded(StepContext context, List<Target> targets, Consumer<Finding> plan) {
         Map<Target, Reading<RebootNeed>> answers = of(context, targets);
         List<String> nodes = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class RebootNeeded {
         return nodes;
     }
 
-    /** Returns an answer for each target. It is not read if the node is silent, or has no such command. */
+    /** Returns an answer for each target: {@code NotRead} if the node is silent or has no {@code reboot.needed}. */
     public static Map<Target, Reading<RebootNeed>> of(StepContext context, Collection<Target> targets) {
         Cluster cluster = context.cluster();
         return targets.isEmpty()

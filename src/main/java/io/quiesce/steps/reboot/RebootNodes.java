@@ -57,7 +57,10 @@ final class RebootNodes {
         return of(context).size() < nodes.of(context).size();
     }
 
-    /** Call it before any other wait: a host that falls sick during that must not pass for an effect of the drain. */
+    /**
+     * Waits for the drain and saves the health baseline. Call it before any other wait, or a host that fails during
+     * that wait would be mistaken for an effect of the drain.
+     */
     Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
         return waits.awaitFailedDrain(context, going.stream().map(Target::node).toList())
                 .or(() -> mayStop.awaitDrain(context, step, going));

@@ -96,7 +96,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
         return reboot.state() == NodeReboot.State.ACCEPTED ? stillUp(timing) : new RebootVerdict(Next.REQUEST);
     }
 
-    /** For a node that may have run the command, and answers in its old boot. */
+    /** The verdict for a node that may have run the command, but still has its old boot id. */
     static RebootVerdict stillUp(Timing timing) {
         return timing.waited().compareTo(timing.untilDown()) < 0
                 ? waiting("it has not gone down yet")

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** What its series means for the run that patches and reboots a node. Thread-safe. */
+/** Adapts a node's patch and reboot to a retry or an abort of the series that it belongs to. Thread-safe. */
 @Component
 final class SeriesTurn {
 

@@ -78,7 +78,7 @@ final class StopAgain implements Step {
         return waits.await(context, stop.orElseThrow(), going);
     }
 
-    /** A retry comes here again, also for a node that is rebooting or is back. */
+    /** Returns the nodes whose reboot is not requested yet. On a retry, others may be rebooting or back already. */
     private List<Target> awaitingReboot(StepContext context) {
         return nodes.of(context).stream()
                 .filter(target -> reboots.current(context.runId(), target.node(), context.workId())

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a step has found changed on its nodes, and a person may accept. <i>Skip</i> accepts exactly the changes that the
- * question names, and leaves no node out. Not thread-safe.
+ * Collects unexpected changes on nodes, such as failed units, that a person may accept. <i>Skip</i> accepts exactly the
+ * changes that the question names, and leaves no node out. Not thread-safe.
  */
 final class Surprises {
 
@@ -28,7 +28,7 @@ final class Surprises {
     /**
      * Adds the changes that nobody has accepted yet. Returns false if there is none.
      *
-     * @param sentence words those changes, without a full stop
+     * @param sentence describes those changes, without a full stop
      */
     boolean add(Target target, FailureReason reason, List<String> changes, Function<List<String>, String> sentence) {
         Function<String, String> object = change -> "%s%s: %s".formatted(Decision.ACCEPTED, target.node(), change);

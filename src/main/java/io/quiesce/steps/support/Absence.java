@@ -2,9 +2,9 @@ package io.quiesce.steps.support;
 
 /** Why a node is missing from a part of a run. A skip may also name a volume or an application. */
 public enum Absence {
-    /** Left out before the plan was made, by a person or by go-on. */
+    /** Left out before the plan was made, by a person or by the {@code go-on} policy. */
     LEFT_OUT,
-    /** It died after the approval of a shutdown on battery, and go-on has left it out. */
+    /** It died after the approval of a shutdown on battery, and the {@code go-on} policy has left it out. */
     LOST,
     /** The plan of a shutdown on battery leaves its power on. */
     KEPT_ON,

@@ -19,7 +19,7 @@ public final class ApplicationFindings {
         return nodesBy(ApplicationCode.RUNS, findings);
     }
 
-    /** Leaves one such finding for each application, where several probes have each seen some of its nodes. */
+    /** Merges the findings of several probes into one per application that says where it runs. */
     public static List<Finding> joined(List<Finding> findings) {
         Map<String, Set<String>> running = running(findings);
         Map<String, Set<String>> idle = nodesBy(ApplicationCode.RUNS_NOWHERE, findings);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Resolves a step's {@code nodes} input to nodes of the cluster whose lease the run holds. */
+/** Resolves a step's {@code nodes} input to nodes of the cluster whose lock the run holds. */
 @Described.Part(
         inputs =
                 @Described.Input(

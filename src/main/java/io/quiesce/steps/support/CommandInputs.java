@@ -23,7 +23,7 @@ public final class CommandInputs implements InputCheck {
             + " for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
     public static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
 
-    /** The values that never come from the inventory. */
+    /** The placeholders that always hold user input, and so must never run as code. */
     private static final Set<String> OF_PEOPLE = Set.of("reason", "person");
 
     private static final Duration MAX_READ = Duration.ofMinutes(10);
@@ -83,7 +83,7 @@ public final class CommandInputs implements InputCheck {
     }
 
     /**
-     * Says why a line would run a value from a form or a host as a command.
+     * Returns an error if the line would execute a value from a form or a host as shell code.
      *
      * @param values the values that are known so far, without those that a host will supply later
      */

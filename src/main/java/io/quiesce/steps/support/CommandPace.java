@@ -38,7 +38,7 @@ public record CommandPace(String atOnce, Optional<String> before, Optional<Strin
         return atOnce.equals(CommandSpec.ALL) ? left : left.subList(0, Math.min(left.size(), Integer.parseInt(atOnce)));
     }
 
-    /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */
+    /** A change that may have begun on one node never moves to another, even if the first has left the inventory. */
     private static List<Target> candidates(List<Target> targets, CommandProgress progress) {
         return progress.begun().isEmpty()
                 ? targets

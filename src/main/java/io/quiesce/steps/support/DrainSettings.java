@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stuckAfter how long a drain may make no progress before it counts as stuck
  * @param downWithin how long a node may take to go down after it was asked; a slow volumedriver alone may need minutes
  * @param lookEvery how often Quiesce checks whether the cause of an unanswered failure is gone
- * @param healthDelay how long the health lines of other hosts may take to notice a drain
+ * @param healthDelay how long the health checks of other hosts may take to notice a drain
  */
 @ConfigurationProperties("quiesce.drain")
 public record DrainSettings(

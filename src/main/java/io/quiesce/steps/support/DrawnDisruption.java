@@ -38,7 +38,7 @@ public final class DrawnDisruption {
         return acts.stream().anyMatch(act -> REBOOTING.contains(act.bean()));
     }
 
-    /** Returns the change that stops again what a patch has started: the last one so marked before this step. */
+    /** Returns the change to repeat after a patch: the last one before this step with {@code repeatAfterPatch}. */
     public static Optional<DrawnAct> repeatedBy(List<String> path, List<DrawnAct> acts) {
         return acts.stream()
                 .takeWhile(act -> !act.path().equals(path))

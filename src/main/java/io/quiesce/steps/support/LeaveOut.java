@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The names that a person left out at the start of a run. They come from the lease, because users can write process
- * variables. Pure.
+ * The names that a person left out at the start of a run. They come from the cluster lock, because users can write
+ * process variables. Pure.
  *
  * @param names the names of nodes, vPools and applications
  */
@@ -28,7 +28,9 @@ public record LeaveOut(Set<String> names) {
     /** The start variable that holds the names, separated by commas. */
     public static final String SETTING = Lease.LEAVE_OUT;
 
-    /** The kind of a finding that gives up a flush: only an approver who did not start the run can agree to that. */
+    /**
+     * The kind of the finding that volumes stay unflushed. Only an approver who did not start the run may accept it.
+     */
     public static final String NOT_FLUSHED = "left out, not flushed";
 
     public LeaveOut {

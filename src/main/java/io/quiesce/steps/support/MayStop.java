@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The question "May these nodes go now?". A step asks it just before it takes nodes out of service, and again on each
- * retry, so no diagram can leave it out. Thread-safe.
+ * Checks whether the cluster can spare nodes right now. A step calls it just before it takes nodes out of service, and
+ * again on each retry, so no diagram can omit the check. Thread-safe.
  */
 public interface MayStop {
 
@@ -24,14 +24,14 @@ public interface MayStop {
     Optional<Outcome> ask(StepContext context, String step, Collection<Target> going);
 
     /**
-     * Call it between the drain and a patch, reboot or power-off. The health lines of the other hosts may see the drain,
-     * so this waits until they have, and stores their results for {@link #ask} to compare with. Safe to repeat.
+     * Waits until the health checks of the other hosts reflect the drain, and saves their results as the baseline for
+     * {@link #ask}. Call it between the drain and a patch, reboot or power-off. Safe to repeat.
      *
      * @return empty once that is done; otherwise the outcome that the step must return
      */
     Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going);
 
-    /** Whether a person has answered a "no" by skipping the node. The run then never takes it out of service. */
+    /** Whether a person has answered a refusal by skipping the node. The run then never takes it out of service. */
     boolean isKeptInService(StepContext context, Target target);
 
     /**

@@ -66,7 +66,7 @@ public final class Participants {
         stacks.forEach(stack -> skips.putAll(stack.skips()));
     }
 
-    /** The result reads only the stores that a question needs. Keep it no longer than one round of a step. */
+    /** Returns a view that reads the stores lazily and caches some. Keep it for no longer than one round of a step. */
     public RunParticipants in(String runId) {
         Supplier<List<Decision>> decided = SingletonSupplier.of(() -> decisions.of(runId))::obtain;
         Supplier<List<String>> lost = SingletonSupplier.of(() -> values.lost(runId))::obtain;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** Probes nodes with a trivial command, and asks the power control of each node that does not answer. */
+/** Probes nodes with a trivial command, and asks the BMC of each node that does not answer. */
 @Sends(value = "true", source = "POSIX")
 @Component
 public final class PresenceProbe {
@@ -69,7 +69,7 @@ public final class PresenceProbe {
         presenceListener.wasShutDown(target);
     }
 
-    /** Returns empty if the node has no power control that can be read. */
+    /** Returns empty if the node has no BMC that can be read. */
     public Optional<PowerState> powerOf(Target target, CommandRunner runner) {
         return inventory
                 .cluster(target.cluster())

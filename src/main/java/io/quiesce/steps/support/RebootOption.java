@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The start variables that make a run use a command of the inventory. Only a runbook that patches or reboots has them, so
- * any other may use these names for fields and facts of its own.
+ * The start variables that enable the inventory's {@code reboot.patch} and {@code reboot.needed} commands. Only
+ * runbooks that patch or reboot have them; others may use these names for their own fields and facts.
  */
 public enum RebootOption {
     PATCH("patch", "patch", SharedSteps.PATCH_HOSTS),
@@ -57,7 +57,7 @@ public enum RebootOption {
         return Optional.empty();
     }
 
-    /** Whether nodes can be asked before they are taken out of service. A patch may make a reboot necessary. */
+    /** Whether {@code reboot.needed} can be checked before the drain. Not with a patch, which may change the answer. */
     public static boolean asksNeededFirst(Map<String, String> settings) {
         return ONLY_IF_NEEDED.isOn(settings) && !PATCH.isOn(settings);
     }

@@ -53,7 +53,7 @@ public final class RunParticipants {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the names that this part goes on without, in a new set. */
+    /** Returns the names that this part of the run skips, in a new set. */
     public Set<String> exemptFrom(RunPart part) {
         Set<String> exempt =
                 switch (part) {
@@ -93,7 +93,10 @@ public final class RunParticipants {
         return absentFor(LEFT_OUT, LOST);
     }
 
-    /** Returns the nodes that have missed a part of the drain. They must be probed before a power-off, and drained if they answer again. */
+    /**
+     * Returns the nodes that have missed a part of the drain. They must be probed before a power-off, and drained if
+     * they answer again.
+     */
     public Set<String> toDrainIfBack() {
         Set<String> nodes = absentFor(LEFT_OUT, LOST, SKIPPED_AT_GUEST_STOP, SKIPPED_AT_FLUSH);
         nodes.removeAll(absentFor(SKIPPED_AT_POWER_OFF));
@@ -112,7 +115,8 @@ public final class RunParticipants {
     }
 
     /**
-     * Returns the nodes that a restart leaves alone. Unless a person has left it out, a node stays off only in the first restart after the shutdown that found it down.
+     * Returns the nodes that a restart does not touch: those left out, and those that were down before the shutdown and
+     * are still not up. The latter applies only to the first restart after that shutdown.
      *
      * @param downAtShutdown the present state of each node that the shutdown found down
      */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The nodes that the holder of a lease may work on. Pure. */
+/** The nodes and applications that a run may work on under its cluster lock. Pure. */
 public record RunScope(Lease lease, Cluster cluster) {
 
     public static RunScope of(StepContext context) {

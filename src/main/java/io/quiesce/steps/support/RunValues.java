@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunValues {
 
-    /** No placeholder can have these names. */
+    /** Internal keys. Their spaces keep them apart from placeholder names. */
     private static final String DRAINED = "drained nodes";
 
     private static final String LOST = "lost nodes";
@@ -88,7 +88,7 @@ public final class RunValues {
         }
     }
 
-    /** Returns empty until the piece of work has stored some progress. */
+    /** Returns empty until the work item has stored some progress. */
     public Optional<CommandProgress> progress(StepContext context) {
         return Optional.ofNullable(records.of(context.runId()).visits().get(context.workId()));
     }
@@ -108,7 +108,7 @@ public final class RunValues {
         records.change(context.runId(), record -> record.at(context.workId(), progress));
     }
 
-    /** The node to ask first where one node runs a script for all; empty if the inventory's order holds. */
+    /** The node to try first for a script that runs on any one node; empty if the inventory's order applies. */
     public String lastToAnswer(String runId) {
         return records.of(runId).lastToAnswer();
     }

@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The state of a node according to the network and, if readable, its power control. The node is down only if neither
- * source disagrees. A power control that does not answer leaves the state unknown. Pure.
+ * The state of a node according to the network and, if readable, its BMC. The node is down only if neither source
+ * disagrees. A BMC that does not answer leaves the state unknown. Pure.
  *
  * @param probe the result of a trivial command
- * @param power the state that the power control reported; empty if there is none to read, or if the node answered
+ * @param power the state that the BMC reported; empty if there is none to read, or if the node answered
  */
 public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
@@ -30,7 +30,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return power.get() instanceof PowerState.PowerUnknown ? NodePresence.UNKNOWN : NodePresence.UP;
     }
 
-    /** Whether to ask the power control: the node was silent, or the connection never got as far as the node. */
+    /** Whether to ask the BMC: the node was silent, or the connection never got as far as the node. */
     public static boolean mayBeOff(CommandResult probe) {
         return NodePresence.of(probe) == NodePresence.DOWN
                 || isNotStarted(probe, Reason.NO_WAY)
@@ -46,7 +46,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return isNotStarted(probe, Reason.NO_WAY);
     }
 
-    /** Whether an sshd turns Quiesce away for now. That is no sign of a dead node. */
+    /** Whether sshd is temporarily refusing Quiesce's connections. That does not suggest a dead node. */
     public boolean isThrottled() {
         return isNotStarted(probe, Reason.THROTTLED);
     }
@@ -60,12 +60,12 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return presence() == NodePresence.DOWN;
     }
 
-    /** Whether the power control confirms that the node is off. */
+    /** Whether the BMC confirms that the node is off. */
     public boolean isProvedOff() {
         return isDown() && power.isPresent();
     }
 
-    /** Whether the node seems off and has no readable power control to confirm it. */
+    /** Whether the node seems off and has no readable BMC to confirm it. */
     public boolean isDownByNetworkAlone() {
         return isDown() && power.isEmpty();
     }
@@ -75,12 +75,12 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return isDown() && isNotStarted(probe, Reason.UNREACHABLE);
     }
 
-    /** Whether the power control refused the login. Waiting does not help then. */
+    /** Whether the BMC refused the login. Waiting does not help then. */
     public boolean isLockedOut() {
         return power.orElse(null) instanceof PowerState.PowerUnknown unknown && unknown.loginRefused();
     }
 
-    /** Describes both the network and the power state; empty if the power control was not asked. */
+    /** Describes both the network and the power state; empty if the BMC was not asked. */
     public Optional<String> bothSides() {
         return SightingSentences.bothSides(this);
     }

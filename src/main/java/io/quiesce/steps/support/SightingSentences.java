@@ -10,7 +10,7 @@ import io.quiesce.remote.power.PowerState;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Words a {@link Sighting} for the operator. */
+/** Describes a {@link Sighting} for the operator. */
 final class SightingSentences {
 
     private SightingSentences() {}

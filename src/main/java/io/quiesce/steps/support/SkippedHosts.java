@@ -44,7 +44,10 @@ public final class SkippedHosts implements DecisionRule {
         return others.isEmpty() ? targets : others;
     }
 
-    /** A skipped host may have come up since. So whatever guards a shutdown must still ask it. */
+    /**
+     * Whether the diagram may stop or reboot hosts after its power-on. A host that was skipped there may have come up
+     * since, so the checks before a shutdown must still include it.
+     */
     static boolean mayShutDownLater(List<DrawnAct> acts) {
         boolean hasSwitchedOn = false;
         for (DrawnAct act : acts) {

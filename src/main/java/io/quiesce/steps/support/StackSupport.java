@@ -52,7 +52,7 @@ public interface StackSupport {
 
     /**
      * Answers {@link MayStop} for a cluster of this stack, from fresh probes. The question is about the nodes that
-     * remain, so the answer is the same if the going nodes are already drained or down.
+     * remain, so the answer is the same if the given nodes are already drained or down.
      */
     default StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
         return new StopObstacles(List.of());
@@ -65,15 +65,16 @@ public interface StackSupport {
 
     /**
      * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
-     * switches nodes off, patches or reboots them. Returns empty if nothing is owed or the run is on another stack.
+     * switches nodes off, patches or reboots them. Returns empty if nothing is outstanding or the run is on another
+     * stack.
      */
     default Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
         return Optional.empty();
     }
 
     /**
-     * Takes out of service again what has come back since the drain, such as a guest that a patch has started. Called in
-     * each round before a patch or a reboot.
+     * Takes out of service again what has come back since the drain, such as a guest that a patch has started. Called
+     * in each round before a patch or a reboot.
      *
      * @return the outcome that the step must return meanwhile; empty if nothing is to do or the run is on another stack
      */
@@ -107,7 +108,7 @@ public interface StackSupport {
         return Optional.empty();
     }
 
-    /** Returns the debts of a finished run from stored records, without asking any host. */
+    /** Returns the outstanding items of a finished run from stored records, without asking any host. */
     default List<Debt> debtsOf(String runId) {
         return List.of();
     }
@@ -117,7 +118,7 @@ public interface StackSupport {
         return Set.of();
     }
 
-    /** Stores what people must know after a finished run, from stored records. Safe to repeat. */
+    /** Stores the cautions to show for a finished run, derived from stored records. Safe to repeat. */
     default void keepCautions(String runId) {}
 
     /**

@@ -4,7 +4,7 @@ import io.quiesce.run.step.FailureReason;
 
 /** Why a step of any stack fails. If nodes fail for different reasons, a failure has that of the first node. */
 public enum StepFailureReason implements FailureReason {
-    /** A new survey found changes since the approval. */
+    /** The repeated pre-flight checks found changes since the approval. */
     PLAN_OUTDATED,
     /** The step needs a decision that nobody has made, or that nobody has confirmed. */
     NOT_CONFIRMED,
@@ -30,7 +30,7 @@ public enum StepFailureReason implements FailureReason {
     NO_EFFECT,
     /** The nodes that would remain cannot do without those that a step is about to take out of service. */
     CANNOT_SPARE,
-    /** A gate did not pass until its timeout. */
+    /** A check after the approval did not pass before its timeout. */
     CHECK_FAILED,
     /** The check before a command failed, or no node could run it. */
     CHECK_BEFORE_FAILED,

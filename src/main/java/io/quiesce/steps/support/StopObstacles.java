@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What speaks against taking nodes out of service now.
+ * The reasons why nodes cannot be taken out of service now.
  *
- * @param findings a warning counts unless the approved plan covers it; nothing excuses a block
- * @param unreadable the reason for each node whose output could not be read. It refuses nothing, but shortens the wait
- * @param isTransient whether the stack expects them to pass, which lengthens the wait
+ * @param findings a warning counts unless the approved plan covers it; a blocking finding always counts
+ * @param unreadable the reason for each node whose output could not be parsed. That alone is no obstacle, but it
+ *     shortens the wait
+ * @param isTransient whether the stack expects the obstacles to clear by themselves, which lengthens the wait
  */
 public record StopObstacles(List<Finding> findings, Map<String, String> unreadable, boolean isTransient) {
 

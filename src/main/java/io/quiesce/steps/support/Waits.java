@@ -57,7 +57,7 @@ public final class Waits {
         }
     }
 
-    /** Like {@link #show}, with a reason for each node. The first seconds of a step leave no trace. */
+    /** Like {@link #show}, with a reason for each node. Nothing is shown during the first seconds of a step. */
     public void showNodes(StepContext context, String unit, Map<Target, String> reasons) {
         if (reasons.isEmpty() || context.waited().compareTo(BRIEF) >= 0) {
             List<String> obstacles = new ArrayList<>();

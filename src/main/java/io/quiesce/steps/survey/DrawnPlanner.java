@@ -86,7 +86,10 @@ public final class DrawnPlanner {
                 planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "", List.of());
     }
 
-    /** A copy of a runbook that is older than the hooks would reboot a node that is still in its load balancer. */
+    /**
+     * Warns if the diagram does not run the inventory's reboot hooks. A runbook copied from an earlier release might
+     * otherwise reboot a node that is still in its load balancer.
+     */
     private void warnOfUnusedHooks() {
         for (String hook : List.of(RebootSettings.BEFORE_HOOK, RebootSettings.AFTER_HOOK)) {
             List<String> nodes = acts.stream()
@@ -181,7 +184,7 @@ public final class DrawnPlanner {
         return scope.remainingNodes(act.spec().nodes());
     }
 
-    /** Before it takes a node down, a step halts again the applications that have come back. */
+    /** Also permits the applications' stop commands: before it takes a node down, a step stops any that run again. */
     private Sent disruption(DrawnAct act, String what, List<PlannedLine> lines) {
         List<PlannedLine> halts = linesOf(act, scope.cluster().applications(), Application::halt);
         return new Sent(what, Stream.concat(lines.stream(), halts.stream()).toList(), true);
@@ -369,7 +372,7 @@ public final class DrawnPlanner {
         return "%s%s, from '%s'›".formatted(DrawnPlan.GAP, name, askingSteps.get(name));
     }
 
-    /** Returns whether a row has run by now, given the act that it was made from. */
+    /** Returns whether a row has run by now, given the action that it was made from. */
     public static RowStatus statusOf(DrawnRow row, DrawnAct act, SentPaths sent) {
         if ((row.kind() == StepKind.change ? sent.changed() : sent.any()).contains(act.path())) {
             return RowStatus.RAN;

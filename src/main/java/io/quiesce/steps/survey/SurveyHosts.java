@@ -103,7 +103,7 @@ final class SurveyHosts implements PlanSurvey {
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    /** Falls back on the stored plan, because {@code RenewOldPlan} repeats the survey without this input. */
+    /** Falls back on the stored plan, because {@code RenewOldPlan} repeats this step without this input. */
     private boolean mayBeOff(StepContext context) {
         String off = context.inputs().get("off");
         if (off != null) {

@@ -7,9 +7,9 @@ import io.quiesce.core.facts.Surveyed;
 import java.util.List;
 
 /**
- * The plan of a run whose acts all come from its diagram. {@code WholePlan} adds those acts.
+ * The pre-flight result of a run whose actions all come from its diagram. {@code WholePlan} adds those actions.
  *
- * @param mayBeOff whether the survey was told that nodes may be off
+ * @param mayBeOff whether unreachable nodes are expected, because the diagram switches them on
  */
 public record SurveyedDiagram(String cluster, boolean mayBeOff, List<Finding> findings) implements Surveyed {
 

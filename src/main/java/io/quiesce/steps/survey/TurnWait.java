@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Holds back the plan of a turn in an approved series while its stack says that the cluster is still recovering.
- * That plan would have to ask a person, who could only wait too. Thread-safe.
+ * Delays the plan of a turn in an approved series while the stack reports that the cluster is still recovering.
+ * Otherwise the plan would go to a person, who could only wait as well. Thread-safe.
  */
 @Component
 final class TurnWait {
@@ -60,7 +60,7 @@ final class TurnWait {
         return Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
     }
 
-    /** A drawn check is a step of its own, which another round would not repeat. */
+    /** Ignores the checks in the diagram: they are separate steps, which another round would not repeat. */
     private List<CheckResult> obstacles(String runId) {
         return children.of(runId).map(ChildRun::planned).flatMap(planned -> plans.of(planned.runId())).stream()
                 .flatMap(approved -> results.recorded(runId).stream()

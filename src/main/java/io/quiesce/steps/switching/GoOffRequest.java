@@ -28,8 +28,8 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks nodes to shut down and reports those that may not. Never asks the engine's own machine, whichever survey made
- * the plan.
+ * Asks nodes to shut down, and reports those that may stay on. It never shuts down the host that Quiesce runs on,
+ * whichever step made the plan.
  */
 @Component
 public final class GoOffRequest {
@@ -74,7 +74,7 @@ public final class GoOffRequest {
                 .orElseGet(Outcome::done);
     }
 
-    /** @param busy gets the nodes at which the request itself has met a blocker */
+    /** @param busy receives the nodes where the request itself found a package manager or an inhibitor */
     private Optional<Failure> sendTo(
             StepContext context,
             String step,

@@ -96,7 +96,7 @@ public final class ShutDownHosts implements Step {
                 .flatMap(stack -> stack.checkPowerOffPreconditions(context, going).stream())
                 .findFirst();
         if (owed.isPresent()) {
-            // skipping this failure leaves the nodes on; it does not waive the debt
+            // skipping this failure leaves the nodes on; it does not waive the precondition
             return Outcome.disturbed(
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
         }

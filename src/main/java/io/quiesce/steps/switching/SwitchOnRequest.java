@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Switches on silent, powered-off nodes through their power controls. */
+/** Switches on silent, powered-off nodes through their BMCs. */
 @Component
 public final class SwitchOnRequest {
 
@@ -37,7 +37,7 @@ public final class SwitchOnRequest {
      * The outcome for one node.
      *
      * @param underWay whether it may come up without anybody's help
-     * @param remark what the power control said, as the end of a sentence
+     * @param remark what the BMC said, as the end of a sentence
      */
     public record SwitchOnProgress(boolean underWay, String remark) {}
 

@@ -13,7 +13,8 @@ import java.util.TreeSet;
  * unreachable node counts as off once a person has been told about it and has chosen to retry. Pure.
  *
  * @param reasons the message for each node that does not count as off
- * @param unclearNodes all nodes reported as unclear, on this try or before; a retry means that a person has checked them
+ * @param unclearNodes all nodes reported as unclear, on this try or before; a retry means that a person has checked
+ *     them
  */
 record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
 
