@@ -63,7 +63,7 @@ final class FlushEarly implements Step {
         FlushProgress before = records.of(runId).progress();
         EarlyFlush flush = before.early().orElse(null);
         if (flush == null || flush.isOutdated(running, context.now())) {
-            flush = begin(context, flush == null ? 1 : flush.number() + 1, running);
+            flush = begin(context, flush == null ? 1 : flush.number() + 1, running, now.mayHaveNfsClients());
         }
         requests.flush(
                 context,
@@ -81,7 +81,7 @@ final class FlushEarly implements Step {
         return Outcome.done();
     }
 
-    private EarlyFlush begin(StepContext context, int number, Set<String> running) {
+    private EarlyFlush begin(StepContext context, int number, Set<String> running, boolean mayHaveNfsClients) {
         Map<Target, List<VPoolAccess>> pools =
                 PlannedFlush.pools(context.approvedPlan(SurveyedShutdown.class).plan());
         Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
@@ -94,7 +94,7 @@ final class FlushEarly implements Step {
                                 pools.keySet(),
                                 node -> Reading.readable(
                                         () -> volumes.list(node, pools.getOrDefault(node, List.of()))));
-        EarlyFlush flush = new EarlyFlush(number, context.now(), running, EarlyFlush.findIdle(listings, running));
+        EarlyFlush flush = new EarlyFlush(number, context.now(), running, EarlyFlush.findIdle(listings, running, mayHaveNfsClients));
         records.change(context.runId(), record -> record.withFlushed(true));
         records.changeProgress(
                 context.runId(), progress -> progress.afterWrites(lost).withEarly(flush));

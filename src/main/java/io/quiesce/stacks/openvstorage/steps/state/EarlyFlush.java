@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
+import java.util.stream.Stream;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -37,16 +38,23 @@ public record EarlyFlush(int number, Instant begunAt, Set<String> guests, Set<St
         return !guests.containsAll(running) || (!guests.equals(running) && !now.isBefore(begunAt.plus(PAUSE)));
     }
 
-    /** Returns the volumes that nothing uses; none if a node or the disk of a running guest could not be read. */
-    public static Set<String> findIdle(Map<Target, Reading<VolumeReport>> listings, Set<String> running) {
+    /**
+     * Returns the volumes that are known to be unused. That excludes a vPool whose clients could not be listed, and all
+     * volumes if a node or the disk of a running guest could not be read.
+     *
+     * @param mayHaveNfsClients excludes all volumes, because it is unknown which ones an NFS client uses
+     */
+    public static Set<String> findIdle(Map<Target, Reading<VolumeReport>> listings, Set<String> running, boolean mayHaveNfsClients) {
         VolumeSample sample = Flush.sample(listings);
         Set<String> idle = new HashSet<>(sample.holders().keySet());
         for (VolumeReport report : NodeReadings.answers(listings).values()) {
             report.clients().forEach(client -> idle.remove(client.vpool() + "/" + client.volume()));
+            Stream.concat(report.tooOld().stream(), report.clientsUnread().keySet().stream())
+                    .forEach(vpool -> idle.removeIf(volume -> volume.startsWith(vpool + "/")));
             report.dependencies().guestDisks().stream()
                     .filter(disk -> running.contains(disk.guest()))
                     .forEach(disk -> disk.volume().ifPresentOrElse(idle::remove, idle::clear));
         }
-        return sample.notRead().isEmpty() && sample.faults().isEmpty() ? idle : Set.of();
+        return !mayHaveNfsClients && sample.notRead().isEmpty() && sample.faults().isEmpty() ? idle : Set.of();
     }
 }

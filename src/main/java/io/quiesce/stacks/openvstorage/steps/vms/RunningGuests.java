@@ -30,9 +30,10 @@ import java.util.stream.Collectors;
  *
  * @param running the guests that are not stopped, by node
  * @param failed the failed reading of each node that could not be read
+ * @param mayHaveNfsClients whether a node has an NFS client or could not list them. Guests of ESXi write that way
  */
 public record RunningGuests(
-        Map<Target, List<VirtualMachine>> running, Map<Target, Reading.NotRead<MachineListing>> failed) {
+        Map<Target, List<VirtualMachine>> running, Map<Target, Reading.NotRead<MachineListing>> failed, boolean mayHaveNfsClients) {
 
     /** @param leftOut nodes that are not asked: people go on without them, or they are down */
     public static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, StepContext context) {
@@ -51,7 +52,8 @@ public record RunningGuests(
             }
         });
         running.values().removeIf(List::isEmpty);
-        return new RunningGuests(running, failed);
+        boolean mayHaveNfsClients = readings.values().stream().anyMatch(reading -> reading.asOptional().flatMap(listing -> listing.nfsClients().asOptional()).filter(Set::isEmpty).isEmpty());
+        return new RunningGuests(running, failed, mayHaveNfsClients);
     }
 
     /** Returns the nodes of the plan that may run guests, including those that had none when the plan was made. */
@@ -70,14 +72,14 @@ public record RunningGuests(
         named.replaceAll((target, onNode) -> onNode.stream()
                 .filter(machine -> keys.contains(row(target, machine).key()))
                 .toList());
-        return new RunningGuests(named, failed);
+        return new RunningGuests(named, failed, mayHaveNfsClients);
     }
 
     RunningGuests without(Predicate<VirtualMachine> isSpared) {
         Map<Target, List<VirtualMachine>> others = new TreeMap<>(running);
         others.replaceAll(
                 (target, onNode) -> onNode.stream().filter(isSpared.negate()).toList());
-        return new RunningGuests(others, failed);
+        return new RunningGuests(others, failed, mayHaveNfsClients);
     }
 
     /** Whether the guest is not running; false if its node could not be read. */

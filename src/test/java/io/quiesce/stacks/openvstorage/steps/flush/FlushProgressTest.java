@@ -108,11 +108,24 @@ class FlushProgressTest {
         Reading<VolumeReport> broken = new Reading.Read<>(new VolumeReport(
                 Set.of(), List.of(), List.of(new PoolFault("vp1", VolumeState.VOLUMEDRIVER_DOWN, "no answer"))));
 
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("db"))).containsExactly("vp1/c");
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("odd"))).isEmpty();
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, SILENT), Set.of("db")))
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("db"), false)).containsExactly("vp1/c");
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("odd"), false)).isEmpty();
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, SILENT), Set.of("db"), false))
                 .isEmpty();
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, broken), Set.of("db")))
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, broken), Set.of("db"), false))
                 .isEmpty();
+    }
+
+    @Test
+    void aVolumeWhoseClientsAreUnknownIsNotIdle() {
+        assertThat(findIdle(Set.of("vp"), Map.of("vp2", "timeout"), false)).containsExactly("vp1/a");
+        assertThat(findIdle(Set.of("vp1"), Map.of(), false)).isEmpty();
+        assertThat(findIdle(Set.of(), Map.of("vp1", "timeout"), false)).isEmpty();
+        assertThat(findIdle(Set.of(), Map.of(), true)).isEmpty();
+    }
+
+    private static Set<String> findIdle(Set<String> tooOld, Map<String, String> clientsUnread, boolean hasNfsClient) {
+        VolumeReport report = new VolumeReport(Set.of("vp1"), List.of(volume("a", "e1", VolumeState.PRESENT)), List.of(), List.of(), tooOld, clientsUnread, Map.of(), VolumeDependencies.NONE);
+        return EarlyFlush.findIdle(Map.of(E1, new Reading.Read<>(report)), Set.of(), hasNfsClient);
     }
 }
