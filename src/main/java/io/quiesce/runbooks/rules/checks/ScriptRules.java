@@ -61,7 +61,7 @@ public final class ScriptRules {
                         name,
                         Rule.UNUSABLE_SCRIPT,
                         "The description of the stack is invalid: %s.".formatted(faults.getMessage()),
-                        "Correct it. Its keys are title, packages, groups, data-checks and preflight."));
+                        "Correct it. Its keys are title, packages, groups, data-checks, transient and preflight."));
             }
         }
     }
