@@ -171,7 +171,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     RunningGuests unexcused(RunningGuests guests) {
         Map<Target, List<VirtualMachine>> running = new TreeMap<>(guests.running());
         running.keySet().removeIf(target -> !plan.ofOneServer() && leftOut.contains(target.node()));
-        return new RunningGuests(running, guests.failed());
+        return new RunningGuests(running, guests.failed(), guests.mayHaveNfsClients());
     }
 
     private Optional<Failure> writesSinceFlush() {

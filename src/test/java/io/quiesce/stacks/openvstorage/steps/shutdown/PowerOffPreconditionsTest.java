@@ -79,7 +79,7 @@ class PowerOffPreconditionsTest {
 
     private static final Target E1 = new Target("ovs", "e1");
     private static final Target M1 = new Target("ovs", "m1");
-    private static final RunningGuests NO_GUESTS = new RunningGuests(Map.of(), Map.of());
+    private static final RunningGuests NO_GUESTS = new RunningGuests(Map.of(), Map.of(), false);
     private static final VolumeSample NO_SNAPSHOTS =
             new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
@@ -295,7 +295,7 @@ class PowerOffPreconditionsTest {
         Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
         CommandResult refused = new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY);
         unknown.forEach((node, why) -> failed.put(node, new Reading.NotRead<>(why, refused)));
-        RunningGuests guests = new RunningGuests(running, failed);
+        RunningGuests guests = new RunningGuests(running, failed, false);
         return new BeforePowerOff(samples(0), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of());
     }
 
@@ -323,7 +323,7 @@ class PowerOffPreconditionsTest {
     void noSkipExcusesRunningGuestsOnASingleServer() {
         ShutdownPlan ofM1 = withoutVolumes("m1", entries(), entries("m1"));
         RunningGuests guests = new RunningGuests(
-                Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))), Map.of());
+                Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))), Map.of(), false);
 
         assertThat(new PowerOffPreconditions(ofM1, ShutdownRecord.EMPTY, Set.of("m1"))
                         .first(new BeforePowerOff(
