@@ -23,6 +23,10 @@ import org.springframework.core.env.MapPropertySource;
  * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
  * Cancelling a running step could then stop the whole engine.
  *
+ * <p>H2 caches no statements, except for a database in memory. A cached statement reuses its last result until a commit
+ * has reached the disk, although other statements already see that commit. A reader could then find a new task with the
+ * old plan. {@code OPTIMIZE_REUSE_RESULTS=0} would also prevent that, but repeats each subquery for every row.
+ *
  * <p>The PostgreSQL driver times out after half a minute. By default it waits for ever when the network drops all
  * packets. The server is set to detect a dead engine quickly too. Otherwise an engine that lost power in a transaction
  * would keep its locks for 15 minutes or more. Other engines could not take over its work meanwhile.
@@ -92,9 +96,9 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         if (!lowerCase.startsWith("jdbc:h2:")) {
             return url;
         }
-        String durable =
-                lowerCase.startsWith("jdbc:h2:mem:") ? url : withDefault(withDurableFile(url), "WRITE_DELAY", 0);
-        return withDefault(durable, "QUERY_CACHE_SIZE", CACHED_STATEMENTS);
+        return lowerCase.startsWith("jdbc:h2:mem:")
+                ? withDefault(url, "QUERY_CACHE_SIZE", CACHED_STATEMENTS)
+                : withDefault(withDefault(withDurableFile(url), "WRITE_DELAY", 0), "QUERY_CACHE_SIZE", 0);
     }
 
     private static String withDurableFile(String h2Url) {

@@ -1,5 +1,15 @@
 package io.quiesce.app.start;
 
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.sql.SQLException;
+import java.sql.DriverManager;
+import java.sql.Connection;
+import java.nio.file.Path;
+import io.quiesce.core.database.DurablePath;
 import static io.quiesce.app.start.DatabaseAddress.addedProperties;
 import static io.quiesce.app.start.DatabaseAddress.reliableUrl;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,11 +29,11 @@ class DatabaseAddressTest {
     void anH2FileIsOpenedWithoutWriteDelay() {
         assertThat(reliableUrl("jdbc:h2:file:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE"))
                 .isEqualTo(
-                        "jdbc:h2:durable:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
+                        "jdbc:h2:durable:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=0");
         assertThat(reliableUrl("jdbc:h2:~/quiesce"))
-                .isEqualTo("jdbc:h2:durable:async:~/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:~/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=0");
         assertThat(reliableUrl("jdbc:h2:C:/quiesce"))
-                .isEqualTo("jdbc:h2:durable:async:C:/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:C:/quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=0");
     }
 
     @Test
@@ -32,11 +42,34 @@ class DatabaseAddressTest {
                 .containsOnlyOnce("durable:")
                 .containsOnlyOnce("WRITE_DELAY");
         assertThat(reliableUrl("jdbc:h2:async:./quiesce"))
-                .isEqualTo("jdbc:h2:durable:async:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:async:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=0");
         assertThat(reliableUrl("jdbc:h2:file:nio:./quiesce"))
-                .isEqualTo("jdbc:h2:durable:nio:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:durable:nio:./quiesce;WRITE_DELAY=0;MAX_COMPACT_TIME=0;QUERY_CACHE_SIZE=0");
         assertThat(reliableUrl("jdbc:h2:tcp://db/quiesce"))
-                .isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=512");
+                .isEqualTo("jdbc:h2:tcp://db/quiesce;WRITE_DELAY=0;QUERY_CACHE_SIZE=0");
+    }
+
+    @Test
+    void aReaderNeverSeesHalfOfACommit(@TempDir Path folder) throws SQLException {
+        DurablePath.install();
+        String url = reliableUrl("jdbc:h2:" + folder.resolve("db"));
+        try (Connection writing = DriverManager.getConnection(url);
+                Connection reading = DriverManager.getConnection(url)) {
+            JdbcClient writer = JdbcClient.create(new SingleConnectionDataSource(writing, true));
+            JdbcClient reader = JdbcClient.create(new SingleConnectionDataSource(reading, true));
+            writer.sql("create table plan as select 0 version; create table task as select 0 version").update();
+            writing.setAutoCommit(false);
+
+            CompletableFuture<Void> commits = CompletableFuture.runAsync(() -> IntStream.rangeClosed(1, 200).forEach(version ->
+                    writer.sql("update plan set version = ?; update task set version = ?; commit").params(version, version).update()));
+
+            for (int read = 1; !commits.isDone(); read++) {
+                // the changing parameter keeps H2 from reusing this result
+                int task = reader.sql("select version from task where version > ?").param(-read).query(Integer.class).single();
+                assertThat(reader.sql("select version from plan").query(Integer.class).single()).isGreaterThanOrEqualTo(task);
+            }
+            commits.join();
+        }
     }
 
     @Test
