@@ -1,5 +1,6 @@
 package io.quiesce.support;
 
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.support.wire.Wire;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -7,10 +8,11 @@ import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A real local PostgreSQL server that all tests of a JVM share. Each caller gets a database of its own. */
+/** A real local PostgreSQL server that all tests of a JVM share. */
 public final class Postgres {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -41,6 +43,34 @@ public final class Postgres {
 
     public static Postgres empty() {
         return copyOf("template1");
+    }
+
+    /** Migrates one database on first use. */
+    private static final class Migrated {
+
+        static final Postgres SHARED = empty();
+
+        static {
+            TestRows.migrate(new DriverManagerDataSource(SHARED.url()), "latest");
+        }
+    }
+
+    /**
+     * Returns a database with all of Quiesce's tables, and no rows. Each call empties and returns the same database,
+     * which is much cheaper than creating one. So a test must not alter its tables.
+     */
+    public static DataSource migrated() {
+        String clear =
+                """
+                do $$ declare name text; begin
+                    set local session_replication_role = replica; -- suspends the foreign keys
+                    for name in select tablename from pg_tables where schemaname = 'public' loop
+                        execute format('delete from %I', name);
+                    end loop;
+                    perform setval(oid, 1, false) from pg_class where relkind = 'S';
+                end $$""";
+        Migrated.SHARED.client().sql(clear).update();
+        return new DriverManagerDataSource(Migrated.SHARED.url());
     }
 
     /** Copies this database, to which nobody may be connected. */

@@ -1,15 +1,13 @@
 package io.quiesce.access.directory;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -17,12 +15,19 @@ import org.springframework.stereotype.Component;
 @Component
 final class SubjectRows {
 
-    private static final String SELECT = "select * from directory_subject ";
+    private static final String SELECT =
+            """
+            select source, subject as id, user_id as "user", login_name as name, mail, mail_verified as
+                is_mail_verified, group_ids as "groups", granted_by, password_changed_at, confirmed_at, in_doubt as
+                is_in_doubt from directory_subject\s""";
 
-    private final JdbcClient jdbc;
+    private static final RowMapper<Subject> MAPPER =
+            RecordMapper.of(Subject.class, Map.of("groups", SubjectRows::words, "granted_by", SubjectRows::words));
+
+    private final SqlClient database;
 
     SubjectRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     List<Subject> all() {
@@ -61,78 +66,61 @@ final class SubjectRows {
     }
 
     void suspend(String source, String id) {
-        jdbc.sql("update directory_subject set confirmed_at = null where source = ? and subject = ?")
-                .params(source, id)
-                .update();
+        String sql = "update directory_subject set confirmed_at = null where source = ? and subject = ?";
+        database.update(sql, source, id);
     }
 
     void settleDoubt(String user) {
-        jdbc.sql("update directory_subject set in_doubt = false where user_id = ?")
-                .param(user)
-                .update();
+        database.update("update directory_subject set in_doubt = false where user_id = ?", user);
     }
 
     void delete(String user) {
-        jdbc.sql("delete from directory_subject where user_id = ?").param(user).update();
-        jdbc.sql("delete from join_request where user_id = ?").param(user).update();
+        database.update("delete from directory_subject where user_id = ?", user);
+        database.update("delete from join_request where user_id = ?", user);
     }
 
     void delete(Subject subject) {
-        jdbc.sql("delete from directory_subject where source = ? and subject = ?")
-                .params(subject.source(), subject.id())
-                .update();
+        String sql = "delete from directory_subject where source = ? and subject = ?";
+        database.update(sql, subject.source(), subject.id());
     }
 
     /** Returns the subjects that wait for an administrator to join them to their user. */
     List<Subject> requests() {
-        return jdbc.sql(
-                        "select source, subject, user_id, login_name, mail from join_request order by user_id, source, subject")
-                .query((row, index) -> Subject.unasked(
-                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)))
-                .list();
+        String sql =
+                "select source, subject, user_id, login_name, mail from join_request order by user_id, source, subject";
+        return database.sql(sql)
+                .list((row, index) -> Subject.unasked(
+                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)));
     }
 
     void insertRequest(Subject subject) {
-        jdbc.sql("insert into join_request (source, subject, user_id, login_name, mail) values (?, ?, ?, ?, ?)")
-                .params(subject.source(), subject.id(), subject.user(), subject.name(), subject.mail())
-                .update();
+        String sql = "insert into join_request (source, subject, user_id, login_name, mail) values (?, ?, ?, ?, ?)";
+        database.update(sql, subject.source(), subject.id(), subject.user(), subject.name(), subject.mail());
     }
 
     void deleteRequest(String source, String id) {
-        jdbc.sql("delete from join_request where source = ? and subject = ?")
-                .params(source, id)
-                .update();
+        database.update("delete from join_request where source = ? and subject = ?", source, id);
     }
 
     private void write(String sql, Subject subject) {
         Set<String> origins = subject.grantedBy();
-        jdbc.sql(sql)
-                .params(subject.name(), subject.mail(), subject.isMailVerified(), joined(subject.groups()))
-                .param(origins == null ? null : joined(origins))
-                .param(time(subject.passwordChangedAt()))
-                .param(time(subject.confirmedAt()))
-                .params(subject.isInDoubt(), subject.user(), subject.source(), subject.id())
-                .update();
+        database.update(
+                sql,
+                subject.name(),
+                subject.mail(),
+                subject.isMailVerified(),
+                joined(subject.groups()),
+                origins == null ? null : joined(origins),
+                subject.passwordChangedAt(),
+                subject.confirmedAt(),
+                subject.isInDoubt(),
+                subject.user(),
+                subject.source(),
+                subject.id());
     }
 
     private List<Subject> select(String rest, Object... values) {
-        return jdbc.sql(SELECT + rest).params(values).query(SubjectRows::read).list();
-    }
-
-    private static Subject read(ResultSet row, int number) throws SQLException {
-        String origins = row.getString("granted_by");
-        return new Subject(
-                row.getString("source"),
-                row.getString("subject"),
-                row.getString("user_id"),
-                row.getString("login_name"),
-                row.getString("mail"),
-                row.getBoolean("mail_verified"),
-                words(row.getString("group_ids")),
-                origins == null ? null : words(origins),
-                instant(row, "password_changed_at"),
-                instant(row, "confirmed_at"),
-                row.getBoolean("in_doubt"));
+        return database.sql(SELECT + rest, values).list(MAPPER);
     }
 
     private static String joined(Set<String> words) {
@@ -141,14 +129,5 @@ final class SubjectRows {
 
     private static Set<String> words(String joined) {
         return joined.isEmpty() ? Set.of() : Set.of(joined.split(" "));
-    }
-
-    private static @Nullable OffsetDateTime time(@Nullable Instant moment) {
-        return moment == null ? null : moment.atOffset(ZoneOffset.UTC);
-    }
-
-    private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
-        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

@@ -1,9 +1,8 @@
 package io.quiesce.access.oidc;
 
 import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.dao.DuplicateKeyException;
@@ -23,11 +22,11 @@ final class RefreshTokens {
 
     private static final String SAME_ROW = " where issuer = ? and subject = ? and encrypted = ?";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final String issuer;
 
     RefreshTokens(JdbcClient jdbc, String issuer) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.issuer = issuer;
     }
 
@@ -45,58 +44,45 @@ final class RefreshTokens {
     }
 
     void put(Row row, Instant due) {
-        Object[] values = {row.encrypted(), time(due), issuer, row.subject()};
+        Object[] values = {row.encrypted(), due, issuer, row.subject()};
         String update = "update oidc_refresh_token set encrypted = ?, due_at = ? where issuer = ? and subject = ?";
-        if (jdbc.sql(update).params(values).update() == 1) {
+        if (database.update(update, values) == 1) {
             return;
         }
         try {
-            jdbc.sql("insert into oidc_refresh_token (encrypted, due_at, issuer, subject) values (?, ?, ?, ?)")
-                    .params(values)
-                    .update();
+            database.update(
+                    "insert into oidc_refresh_token (encrypted, due_at, issuer, subject) values (?, ?, ?, ?)", values);
         } catch (DuplicateKeyException parallelLogin) {
-            jdbc.sql(update).params(values).update();
+            database.update(update, values);
         }
     }
 
     List<Row> dueAt(Instant now) {
-        return jdbc.sql(
-                        "select subject, encrypted from oidc_refresh_token where issuer = ? and due_at <= ? order by due_at")
-                .params(issuer, time(now))
-                .query(Row.class)
-                .list();
+        String sql =
+                "select subject, encrypted from oidc_refresh_token where issuer = ? and due_at <= ? order by due_at";
+        return database.sql(sql, issuer, now).list(Row.class);
     }
 
     /** Reserves a due token for this engine. A provider that rotates tokens treats a second use as theft. */
     boolean claim(Row row, Instant now, Instant until) {
-        return jdbc.sql("update oidc_refresh_token set due_at = ?" + SAME_ROW + " and due_at <= ?")
-                        .params(time(until), issuer, row.subject(), row.encrypted(), time(now))
-                        .update()
-                == 1;
+        String sql = "update oidc_refresh_token set due_at = ?" + SAME_ROW + " and due_at <= ?";
+        return database.update(sql, until, issuer, row.subject(), row.encrypted(), now) == 1;
     }
 
     /** Returns false if the person has logged in again meanwhile. */
     boolean replace(Row old, Row next, Instant due) {
-        return jdbc.sql("update oidc_refresh_token set encrypted = ?, due_at = ?" + SAME_ROW)
-                        .params(next.encrypted(), time(due), issuer, old.subject(), old.encrypted())
-                        .update()
-                == 1;
+        String sql = "update oidc_refresh_token set encrypted = ?, due_at = ?" + SAME_ROW;
+        return database.update(sql, next.encrypted(), due, issuer, old.subject(), old.encrypted()) == 1;
     }
 
     /** Returns false if the person has logged in again meanwhile. */
     boolean delete(Row row) {
-        return jdbc.sql("delete from oidc_refresh_token" + SAME_ROW)
-                        .params(issuer, row.subject(), row.encrypted())
-                        .update()
+        return database.update("delete from oidc_refresh_token" + SAME_ROW, issuer, row.subject(), row.encrypted())
                 == 1;
     }
 
     /** The salt ties a token to its row. */
     private TextEncryptor cipher(String subject, String clientSecret) {
         return Encryptors.delux(clientSecret, Sha256.of(issuer + " " + subject));
-    }
-
-    private static OffsetDateTime time(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC);
     }
 }

@@ -1,8 +1,7 @@
 package io.quiesce.access.tokens;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +15,10 @@ final class TokenRows {
     private static final String SELECT =
             "select id, name, owner, issued_by, issued_at, expires_at, revoked_by from api_token where ";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     TokenRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     record Row(
@@ -36,45 +35,27 @@ final class TokenRows {
                 """
                 insert into api_token (id, secret_hash, name, owner, issued_by, issued_at, expires_at)
                 values (?, ?, ?, ?, ?, ?, ?)""";
-        jdbc.sql(sql)
-                .params(
-                        row.id(),
-                        secretHash,
-                        row.name(),
-                        row.owner(),
-                        row.issuedBy(),
-                        time(row.issuedAt()),
-                        time(row.expiresAt()))
-                .update();
+        database.update(
+                sql, row.id(), secretHash, row.name(), row.owner(), row.issuedBy(), row.issuedAt(), row.expiresAt());
     }
 
     Optional<Row> withHash(String secretHash) {
-        return jdbc.sql(SELECT + "secret_hash = ?")
-                .param(secretHash)
-                .query(Row.class)
-                .optional();
+        return database.sql(SELECT + "secret_hash = ?", secretHash).optional(Row.class);
     }
 
     Optional<Row> withId(String id) {
-        return jdbc.sql(SELECT + "id = ?").param(id).query(Row.class).optional();
+        return database.sql(SELECT + "id = ?", id).optional(Row.class);
     }
 
     /** Returns the tokens that have neither expired nor been revoked by this time, the newest first. */
     List<Row> notEndedBy(Instant moment) {
-        return jdbc.sql(SELECT
-                        + "expires_at > ? and (revoked_at is null or revoked_at > ?) order by issued_at desc, id")
-                .params(time(moment), time(moment))
-                .query(Row.class)
-                .list();
+        String sql = SELECT + "expires_at > ? and (revoked_at is null or revoked_at > ?) order by issued_at desc, id";
+        return database.sql(sql, moment, moment).list(Row.class);
     }
 
     /** Returns false if the token was revoked already. */
     boolean revoke(String id, String person, Instant now) {
         String sql = "update api_token set revoked_by = ?, revoked_at = ? where id = ? and revoked_at is null";
-        return jdbc.sql(sql).params(person, time(now), id).update() == 1;
-    }
-
-    private static OffsetDateTime time(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC);
+        return database.update(sql, person, now, id) == 1;
     }
 }

@@ -1,11 +1,11 @@
 package io.quiesce.automation.metrics;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.run.row.RunRows;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -46,7 +46,7 @@ final class CountQueries {
 
     private static final String QUESTIONS =
             """
-            select coalesce(c.group_id, ''), count(distinct t.id), min(t.since)
+            select coalesce(c.group_id, '') as "group", count(distinct t.id) as number, min(t.since) as oldest
             from %s t left join %s c on c.task = t.id and c.group_id is not null
             group by coalesce(c.group_id, '')"""
                     .formatted(EngineViews.TASKS, EngineViews.CANDIDATES);
@@ -54,7 +54,7 @@ final class CountQueries {
     /** Starts from the cluster locks (table {@code lease}), because only a run that holds one can drain. */
     private static final String DRAINS =
             """
-            select latest.cluster, s.unit, sum(s.remaining)
+            select latest.cluster, s.unit, sum(s.remaining) as number
             from (select l.cluster, max(s.no) as no
                 from lease l
                 join sample s on s.root_id = l.root_id
@@ -63,12 +63,12 @@ final class CountQueries {
             where s.taken_at > ?
             group by latest.cluster, s.unit""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate oneConnection;
     private final Clock clock;
 
     CountQueries(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
         this.clock = clock;
@@ -81,24 +81,18 @@ final class CountQueries {
     private Counts count(Instant now) {
         return new Counts(
                 now,
-                jdbc.sql(RUNS).query(RunCount.class).list(),
-                jdbc.sql(WORKING).query(Long.class).single(),
-                jdbc.sql(STUCK).query(Long.class).single(),
+                database.sql(RUNS).list(RunCount.class),
+                database.sql(WORKING).single(Long.class),
+                database.sql(STUCK).single(Long.class),
                 questions(),
                 drains(now));
     }
 
     private List<QuestionCount> questions() {
-        return jdbc.sql(QUESTIONS)
-                .query((row, index) -> new QuestionCount(
-                        row.getString(1), row.getLong(2), row.getTimestamp(3).toInstant()))
-                .list();
+        return database.sql(QUESTIONS).list(QuestionCount.class);
     }
 
     private List<DrainCount> drains(Instant now) {
-        return jdbc.sql(DRAINS)
-                .param(now.minus(DRAIN_GOES_ON).atOffset(ZoneOffset.UTC))
-                .query((row, index) -> new DrainCount(row.getString(1), row.getString(2), row.getLong(3)))
-                .list();
+        return database.sql(DRAINS, now.minus(DRAIN_GOES_ON)).list(DrainCount.class);
     }
 }

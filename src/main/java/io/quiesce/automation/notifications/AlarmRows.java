@@ -1,8 +1,7 @@
 package io.quiesce.automation.notifications;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,10 +14,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class AlarmRows {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     AlarmRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -30,39 +29,29 @@ final class AlarmRows {
     record OpenAlarm(String cluster, String subject, Instant since, String run) {}
 
     Optional<OpenAlarm> open(String cluster) {
-        List<OpenAlarm> messages = jdbc.sql("select * from matter where topic = ? and over_at is null order by no")
-                .param(cluster)
-                .query((row, index) -> new OpenAlarm(
-                        cluster,
-                        row.getString("subject"),
-                        row.getObject("since", OffsetDateTime.class).toInstant(),
-                        row.getString("root_id")))
-                .list();
+        String sql =
+                """
+                select topic as cluster, subject, since, root_id as run from matter where topic = ? and over_at is null
+                    order by no""";
+        List<OpenAlarm> messages = database.sql(sql, cluster).list(OpenAlarm.class);
         return messages.stream()
                 .reduce((first, later) -> new OpenAlarm(cluster, first.subject(), first.since(), later.run()));
     }
 
     /** Makes the message a part of the cluster's open alarm. */
     void add(String cluster, Matter message) {
-        jdbc.sql("update matter set topic = ?, over_at = null where no = ?")
-                .params(cluster, message.no())
-                .update();
+        database.update("update matter set topic = ?, over_at = null where no = ?", cluster, message.no());
     }
 
     /** Adds the message that resolves the alarm. */
     void addClosed(String cluster, Matter message) {
-        jdbc.sql("update matter set topic = ? where no = ?")
-                .params(cluster, message.no())
-                .update();
+        database.update("update matter set topic = ? where no = ?", cluster, message.no());
     }
 
     /** Closes an alarm that nobody resolved, if its latest message is older than {@code before}. */
     void expire(String cluster, Instant before, Instant now) {
         String sql = "select count(*) from matter where topic = ? and over_at is null and since >= ?";
-        long recent = jdbc.sql(sql)
-                .params(cluster, before.atOffset(ZoneOffset.UTC))
-                .query(Long.class)
-                .single();
+        long recent = database.sql(sql, cluster, before).single(Long.class);
         if (recent == 0) {
             close(cluster, now);
         }
@@ -74,28 +63,24 @@ final class AlarmRows {
      * @return false if no alarm was open, for example because another engine was faster
      */
     boolean close(String cluster, Instant now) {
-        int closed = jdbc.sql("update matter set over_at = ? where topic = ? and over_at is null")
-                .params(now.atOffset(ZoneOffset.UTC), cluster)
-                .update();
-        jdbc.sql(
-                        """
-                        update notice set state = 'DROPPED'
-                        where state = 'WAITING' and way = 'WEBHOOK' and stage <> 'OVER'
-                          and matter_no in (select no from matter where topic = ?)""")
-                .param(cluster)
-                .update();
+        int closed = database.update("update matter set over_at = ? where topic = ? and over_at is null", now, cluster);
+        database.update(
+                """
+                update notice set state = 'DROPPED'
+                where state = 'WAITING' and way = 'WEBHOOK' and stage <> 'OVER'
+                  and matter_no in (select no from matter where topic = ?)""",
+                cluster);
         return closed > 0;
     }
 
     /** Returns the clusters whose open alarm was last about a run that has since ended. */
     List<String> clustersWithEndedRun() {
-        return jdbc.sql(
-                        """
-                        select m.topic from matter m
-                        where m.topic is not null and m.over_at is null and m.root_id <> ''
-                          and not exists (select 1 from matter later where later.topic = m.topic and later.no > m.no)
-                          and not exists (select 1 from run r where r.id = m.root_id and r.ended_at is null)""")
-                .query(String.class)
-                .list();
+        String sql =
+                """
+                select m.topic from matter m
+                where m.topic is not null and m.over_at is null and m.root_id <> ''
+                  and not exists (select 1 from matter later where later.topic = m.topic and later.no > m.no)
+                  and not exists (select 1 from run r where r.id = m.root_id and r.ended_at is null)""";
+        return database.sql(sql).list(String.class);
     }
 }

@@ -2,11 +2,8 @@ package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.message.NoticeKind;
 import io.quiesce.core.database.EngineViews;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,17 +48,19 @@ final class MatterRows {
     /** Skips threads without {@code due_at}. They are questions of {@link Appeal}, which have no task. */
     private static final String GONE =
             """
-            select * from matter m
+            select no, root_id as run, kind, subject, since, times_told from matter m
             where m.over_at is null and m.due_at is not null
               and not exists (select 1 from %s t where t.id = m.subject)
               and not exists (select 1 from %s i where i.id = m.subject)
               and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')"""
                     .formatted(EngineViews.TASKS, EngineViews.INCIDENTS);
 
-    private final JdbcClient jdbc;
+    private static final String SELECT = "select no, root_id as run, kind, subject, since, times_told from matter ";
+
+    private final SqlClient database;
 
     MatterRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -73,8 +72,7 @@ final class MatterRows {
                 """
                 select (select count(*) from read_only_run where root_id = :run)
                     + (select count(*) from child_run where child_id = :run)""";
-        if (of(run).isEmpty()
-                && jdbc.sql(silent).param("run", run).query(Long.class).single() == 0) {
+        if (of(run).isEmpty() && database.sql(silent).param("run", run).single(Long.class) == 0) {
             insert(NoticeKind.END, run, run, now, now, now);
         }
     }
@@ -97,8 +95,8 @@ final class MatterRows {
     }
 
     Optional<Matter> of(String subject) {
-        String sql = "select * from matter where subject = ?";
-        return jdbc.sql(sql).param(subject).query(MatterRows::matter).optional();
+        String sql = SELECT + "where subject = ?";
+        return database.sql(sql, subject).optional(Matter.class);
     }
 
     /** Opens a thread for each new question, incident and stuck clean-up. */
@@ -109,12 +107,9 @@ final class MatterRows {
     }
 
     private void recordNew(NoticeKind kind, String query, Instant now) {
-        record NewMatter(String run, String subject, Instant since) {}
-        List<NewMatter> matters = jdbc.sql(query)
-                .query((row, index) -> new NewMatter(
-                        row.getString(1), row.getString(2), row.getTimestamp(3).toInstant()))
-                .list();
-        for (NewMatter found : matters) {
+        record NewThread(String run, String subject, Instant since) {}
+        List<NewThread> threads = database.sql(query).list(NewThread.class);
+        for (NewThread found : threads) {
             try {
                 insert(kind, found.run(), found.subject(), found.since(), now, null);
             } catch (DuplicateKeyException anotherEngineWasFaster) {
@@ -129,23 +124,18 @@ final class MatterRows {
                 """
                 insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
                 values (?, ?, ?, ?, 0, ?, ?)""";
-        jdbc.sql(sql)
-                .params(run, kind.name(), subject)
-                .param(time(since))
-                .param(time(due))
-                .param(time(over))
-                .update();
+        database.update(sql, run, kind, subject, since, due, over);
     }
 
     /** Returns the open threads whose task, incident or stuck clean-up is gone. */
     List<Matter> gone() {
-        return jdbc.sql(GONE).query(MatterRows::matter).list();
+        return database.sql(GONE).list(Matter.class);
     }
 
     /** Returns the threads for which a notification is due, oldest first. */
     List<Matter> due(Instant now) {
-        String sql = "select * from matter where due_at <= ? order by since, no";
-        return jdbc.sql(sql).param(time(now)).query(MatterRows::matter).list();
+        String sql = SELECT + "where due_at <= ? order by since, no";
+        return database.sql(sql, now).list(Matter.class);
     }
 
     /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
@@ -154,17 +144,13 @@ final class MatterRows {
                 """
                 update matter set times_told = times_told + 1, due_at = ?
                 where no = ? and times_told = ? and due_at is not null""";
-        return jdbc.sql(sql)
-                        .param(time(next))
-                        .params(matter.no(), matter.timesTold())
-                        .update()
-                == 1;
+        return database.update(sql, next, matter.no(), matter.timesTold()) == 1;
     }
 
     /** Closes the thread. Returns false if it was already closed, for example by another engine. */
     boolean close(Matter matter, Instant now) {
         String sql = "update matter set over_at = ?, due_at = null where no = ? and over_at is null";
-        return jdbc.sql(sql).param(time(now)).param(matter.no()).update() == 1;
+        return database.update(sql, now, matter.no()) == 1;
     }
 
     /**
@@ -176,8 +162,8 @@ final class MatterRows {
 
     Optional<UnansweredTask> question(String task) {
         String sql =
-                "select name, coalesce(assignee, '') as takenBy from %s t where id = ?".formatted(EngineViews.TASKS);
-        return jdbc.sql(sql).param(task).query(UnansweredTask.class).optional();
+                "select name, coalesce(assignee, '') as taken_by from %s t where id = ?".formatted(EngineViews.TASKS);
+        return database.sql(sql, task).optional(UnansweredTask.class);
     }
 
     List<String> candidateGroups(String task) {
@@ -191,7 +177,7 @@ final class MatterRows {
     private List<String> candidates(String task, String column) {
         String sql = "select distinct %1$s from %2$s c where task = ? and %1$s is not null order by %1$s"
                 .formatted(column, EngineViews.CANDIDATES);
-        return jdbc.sql(sql).param(task).query(String.class).list();
+        return database.sql(sql, task).list(String.class);
     }
 
     /**
@@ -209,35 +195,18 @@ final class MatterRows {
                 union all
                 select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject"""
                         .formatted(EngineViews.INCIDENTS);
-        return jdbc
+        return database
                 .sql(sql)
                 .param("subject", subject)
-                .query((row, index) -> new StuckCause(
+                .list((row, index) -> new StuckCause(
                         Optional.of(row.getString(1)).filter(id -> !id.isEmpty()), row.getString(2), row.getString(3)))
-                .list()
                 .stream()
                 .findFirst();
     }
 
     /** Returns a sentence with the person and the choice; empty if the question closed without an answer. */
     Optional<String> answer(String task) {
-        return jdbc.sql("select person, choice from decision where task_id = ? order by no desc limit 1")
-                .param(task)
-                .query((row, index) -> (row.getString(1) + " answered: " + row.getString(2)).strip())
-                .optional();
-    }
-
-    private static Matter matter(ResultSet row, int index) throws SQLException {
-        return new Matter(
-                row.getLong("no"),
-                row.getString("root_id"),
-                NoticeKind.valueOf(row.getString("kind")),
-                row.getString("subject"),
-                row.getObject("since", OffsetDateTime.class).toInstant(),
-                row.getInt("times_told"));
-    }
-
-    private static @Nullable OffsetDateTime time(@Nullable Instant moment) {
-        return moment == null ? null : moment.atOffset(ZoneOffset.UTC);
+        return database.sql("select person, choice from decision where task_id = ? order by no desc limit 1", task)
+                .optional((row, index) -> (row.getString(1) + " answered: " + row.getString(2)).strip());
     }
 }

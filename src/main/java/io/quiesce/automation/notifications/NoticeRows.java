@@ -4,10 +4,10 @@ import io.quiesce.automation.notifications.message.Notice;
 import io.quiesce.automation.notifications.message.NoticeChannel;
 import io.quiesce.automation.notifications.message.NoticeRoute;
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,10 +31,10 @@ final class NoticeRows {
                   and (m.kind not in ('END', 'ALARM', 'MESSAGE') or (m.topic is not null and notice.way = 'WEBHOOK')))
             then 'DROPPED' else 'WAITING' end""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     NoticeRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -49,23 +49,25 @@ final class NoticeRows {
                 """
                 insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
                 values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)""";
-        jdbc.sql(sql)
-                .params(matter.run(), matter.no(), route.channel().name(), String.join(",", route.groups()))
-                // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
-                .params(notice.stage().name(), Json.write(notice), notice.at().atOffset(ZoneOffset.UTC))
-                .update();
+        // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
+        database.update(
+                sql,
+                matter.run(),
+                matter.no(),
+                route.channel(),
+                String.join(",", route.groups()),
+                notice.stage(),
+                Json.write(notice),
+                notice.at());
     }
 
     /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
     List<QueuedNotice> due(Instant now) {
         String sql =
                 """
-                select * from notice
+                select no, way, to_groups, body, tries, deferred_to from notice
                 where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only""";
-        return jdbc.sql(sql)
-                .param(now.atOffset(ZoneOffset.UTC))
-                .query(this::queued)
-                .list();
+        return database.sql(sql, now).list(this::queued);
     }
 
     /**
@@ -82,41 +84,41 @@ final class NoticeRows {
                     join matter own on own.no = its.no or own.topic = its.topic
                     where own.no = notice.matter_no and earlier.way = notice.way
                       and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""";
-        return update(sql, engine, notice.no()) == 1;
+        return database.update(sql, engine, notice.no()) == 1;
     }
 
     /** Marks the message as sent. Returns false if another engine has taken it over. */
     boolean markSent(QueuedNotice notice, String engine) {
         String sql = "update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?";
-        return update(sql, notice.no(), engine) == 1;
+        return database.update(sql, notice.no(), engine) == 1;
     }
 
     /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
     boolean putOff(QueuedNotice notice, String engine, Instant until) {
         String sql = "update notice set due_at = ?, state = %s where no = ? and state = 'SENDING' and engine = ?";
-        return update(sql.formatted(REQUEUED), until.atOffset(ZoneOffset.UTC), notice.no(), engine) == 1;
+        return database.update(sql.formatted(REQUEUED), until, notice.no(), engine) == 1;
     }
 
     /** Limits the further tries of a mail to these addresses. Returns false if another engine has taken it over. */
     boolean deferTo(QueuedNotice notice, String engine, List<String> addresses) {
         String sql = "update notice set deferred_to = ? where no = ? and state = 'SENDING' and engine = ?";
-        return update(sql, String.join("\n", addresses), notice.no(), engine) == 1;
+        return database.update(sql, String.join("\n", addresses), notice.no(), engine) == 1;
     }
 
     void giveUp(QueuedNotice notice, String engine) {
         String sql = "update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?";
-        update(sql, notice.no(), engine);
+        database.update(sql, notice.no(), engine);
     }
 
     /** Drops the unsent messages of a thread, because they are out of date. */
     void dropWaiting(Matter matter) {
-        update("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'", matter.no());
+        database.update("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'", matter.no());
     }
 
     /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
     int takeBack(String engine) {
         String sql = "update notice set state = %s where state = 'SENDING' and engine = ?";
-        return update(sql.formatted(REQUEUED), engine);
+        return database.update(sql.formatted(REQUEUED), engine);
     }
 
     /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
@@ -126,7 +128,7 @@ final class NoticeRows {
                 update notice set state = %s
                 where state = 'SENDING' and claimed_at < current_timestamp - interval '5' minute"""
                         .formatted(REQUEUED);
-        return jdbc.sql(sql).update();
+        return database.update(sql);
     }
 
     /** Returns the groups whose webhook was called for this thread, successfully or not. */
@@ -146,21 +148,13 @@ final class NoticeRows {
 
     private Set<String> groups(String query, Object... keys) {
         Set<String> groups = new TreeSet<>();
-        jdbc.sql(query)
-                .params(keys)
-                .query(String.class)
-                .list()
-                .forEach(each -> groups.addAll(List.of(each.split(","))));
+        database.sql(query, keys).list(String.class).forEach(each -> groups.addAll(List.of(each.split(","))));
         return groups;
     }
 
     Optional<Notice> last(Matter matter) {
         String sql = "select body from notice where matter_no = ? order by no desc fetch first 1 rows only";
-        return jdbc.sql(sql).param(matter.no()).query(String.class).optional().map(this::read);
-    }
-
-    private int update(String sql, Object... values) {
-        return jdbc.sql(sql).params(values).update();
+        return database.sql(sql, matter.no()).optional(String.class).map(this::read);
     }
 
     private QueuedNotice queued(ResultSet row, int index) throws SQLException {

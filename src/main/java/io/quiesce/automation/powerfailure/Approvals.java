@@ -1,18 +1,15 @@
 package io.quiesce.automation.powerfailure;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.GeneratedKeyHolder;
-import org.springframework.jdbc.support.KeyHolder;
 import org.springframework.stereotype.Component;
 
 /**
@@ -25,11 +22,21 @@ public final class Approvals {
     /** How far {@link #lapsed} looks back: longer than an engine is expected to be down. */
     private static final Duration LATELY = Duration.ofDays(7);
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select no, clusters, backend, if_not_ready, reason, until, asked_by, asked_at, approved_by, approved_at,
+                withdrawn_by, withdrawn_at from approval_in_advance\s""";
+
+    private static final RowMapper<Approval> MAPPER = RecordMapper.of(
+            Approval.class,
+            Map.of("clusters", names -> List.of(names.split(",")), "if_not_ready", word -> IfNotReady.of(word)
+                    .orElse(IfNotReady.ASK)));
+
+    private final SqlClient database;
     private final Clock clock;
 
     Approvals(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
@@ -41,21 +48,12 @@ public final class Approvals {
             String reason,
             Instant until,
             String person) {
-        KeyHolder no = new GeneratedKeyHolder();
-        jdbc.sql(
-                        """
-                        insert into approval_in_advance (clusters, backend, if_not_ready, reason, until, asked_by, asked_at)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
-                .params(
-                        String.join(",", clusters),
-                        backend,
-                        ifNotReady.word(),
-                        reason,
-                        time(until),
-                        person,
-                        time(Instant.now(clock)))
-                .update(no, "no");
-        return Objects.requireNonNull(no.getKey()).longValue();
+        String sql =
+                """
+                insert into approval_in_advance (clusters, backend, if_not_ready, reason, until, asked_by, asked_at)
+                values (?, ?, ?, ?, ?, ?, ?)""";
+        return database.insertNumbered(
+                sql, String.join(",", clusters), backend, ifNotReady.word(), reason, until, person, Instant.now(clock));
     }
 
     /** Returns false if the request is already approved or withdrawn, or if this person made it. */
@@ -64,10 +62,7 @@ public final class Approvals {
                 """
                 update approval_in_advance set approved_by = ?, approved_at = ?
                 where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""";
-        return jdbc.sql(sql)
-                        .params(person, time(Instant.now(clock)), no, person)
-                        .update()
-                == 1;
+        return database.update(sql, person, Instant.now(clock), no, person) == 1;
     }
 
     /** Returns false if the approval was already withdrawn. */
@@ -76,27 +71,24 @@ public final class Approvals {
                 """
                 update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?
                 where no = ? and withdrawn_by is null""";
-        return jdbc.sql(sql).params(person, time(Instant.now(clock)), no).update() == 1;
+        return database.update(sql, person, Instant.now(clock), no) == 1;
     }
 
     public Optional<Approval> find(long no) {
-        String sql = "select * from approval_in_advance where no = ?";
-        return jdbc.sql(sql).param(no).query(Approvals::read).optional();
+        String sql = SELECT + "where no = ?";
+        return database.sql(sql, no).optional(MAPPER);
     }
 
     /** Returns the newest approvals that have expired or were withdrawn. */
     public List<Approval> past() {
         return select(
-                """
-                        select * from approval_in_advance
-                        where withdrawn_by is not null or until <= ?
-                        order by no desc fetch first 100 rows only""",
+                SELECT + "where withdrawn_by is not null or until <= ? order by no desc fetch first 100 rows only",
                 Instant.now(clock));
     }
 
     /** Returns the approvals that are valid now or wait for a second person. */
     public List<Approval> open() {
-        String sql = "select * from approval_in_advance where withdrawn_by is null and until > ? order by no";
+        String sql = SELECT + "where withdrawn_by is null and until > ? order by no";
         return select(sql, Instant.now(clock));
     }
 
@@ -107,51 +99,29 @@ public final class Approvals {
 
     /** Returns the approvals that covered the cluster when the power failed, newest request first. */
     List<Approval> of(String cluster, Instant failure) {
-        String sql = "select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc";
+        String sql = SELECT + "where withdrawn_by is null and until > ? order by no desc";
         return select(sql, failure).stream()
                 .filter(approval -> approval.covers(cluster, failure))
                 .toList();
     }
 
     private List<Approval> select(String sql, Instant moment) {
-        return jdbc.sql(sql).param(time(moment)).query(Approvals::read).list();
+        return database.sql(sql, moment).list(MAPPER);
     }
 
     /** Returns the numbers of the requests that recently expired without being approved. */
     List<Long> lapsed() {
         Instant now = Instant.now(clock);
-        return jdbc.sql(
-                        """
-                        select no from approval_in_advance
-                        where approved_by is null and withdrawn_by is null and until <= ? and until > ?""")
-                .params(time(now), time(now.minus(LATELY)))
-                .query(Long.class)
-                .list();
+        String sql =
+                """
+                select no from approval_in_advance
+                where approved_by is null and withdrawn_by is null and until <= ? and until > ?""";
+        return database.sql(sql, now, now.minus(LATELY)).list(Long.class);
     }
 
     /** Whether the approval is not withdrawn. Locks its row against withdrawal until the caller's transaction ends. */
     boolean stillCounts(long no) {
         String sql = "select no from approval_in_advance where no = ? and withdrawn_by is null for update";
-        return jdbc.sql(sql).param(no).query(Long.class).optional().isPresent();
-    }
-
-    private static Approval read(ResultSet row, int index) throws SQLException {
-        return new Approval(
-                row.getLong("no"),
-                List.of(row.getString("clusters").split(",")),
-                row.getBoolean("backend"),
-                IfNotReady.of(row.getString("if_not_ready")).orElse(IfNotReady.ASK),
-                row.getString("reason"),
-                row.getObject("until", OffsetDateTime.class).toInstant(),
-                row.getString("asked_by"),
-                row.getObject("asked_at", OffsetDateTime.class).toInstant(),
-                row.getString("approved_by"),
-                PowerFailureRows.instantOrNull(row, "approved_at"),
-                row.getString("withdrawn_by"),
-                PowerFailureRows.instantOrNull(row, "withdrawn_at"));
-    }
-
-    private static OffsetDateTime time(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC);
+        return database.sql(sql, no).optional(Long.class).isPresent();
     }
 }

@@ -1,16 +1,16 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.core.basics.Json;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -29,49 +29,53 @@ final class OutlookRows {
         }
     }
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            "select name, approval, run_id as run, started_at, body as outlook from power_outlook ";
+
+    private static final RowMapper<Row> MAPPER =
+            RecordMapper.of(Row.class, Map.of("outlook", json -> Json.read("an outlook", json, Outlook.class)));
+
+    private final SqlClient database;
     private final Clock clock;
 
     OutlookRows(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
     List<Row> all() {
-        return jdbc.sql("select * from power_outlook").query(OutlookRows::read).list();
+        return database.sql(SELECT).list(MAPPER);
     }
 
     Optional<Row> of(String name) {
-        return jdbc.sql("select * from power_outlook where name = ?")
-                .param(name)
-                .query(OutlookRows::read)
-                .optional();
+        return database.sql(SELECT + "where name = ?", name).optional(MAPPER);
     }
 
     /** Returns the number of the approval that this plan-only run, or its parent, checks. */
     Optional<Long> approvalOf(String run) {
         String sql =
                 "select approval from power_outlook where run_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
-        return jdbc.sql(sql).params(run, run).query(Long.class).optional();
+        return database.sql(sql, run, run).optional(Long.class);
     }
 
     /** Notes that a check begins. Returns false if another engine has begun it. Call it outside a transaction. */
     boolean claim(String name, long approval, Optional<Row> before) {
-        OffsetDateTime now = OffsetDateTime.now(clock);
+        Instant now = clock.instant();
         if (before.isPresent()) {
-            return jdbc.sql("update power_outlook set approval = ?, started_at = ? where name = ? and started_at = ?")
-                            .params(
-                                    approval,
-                                    now,
-                                    name,
-                                    before.get().startedAt().atOffset(ZoneOffset.UTC))
-                            .update()
+            return database.update(
+                            "update power_outlook set approval = ?, started_at = ? where name = ? and started_at = ?",
+                            approval,
+                            now,
+                            name,
+                            before.get().startedAt())
                     == 1;
         }
         try {
-            return jdbc.sql("insert into power_outlook (name, approval, run_id, started_at) values (?, ?, '', ?)")
-                            .params(name, approval, now)
-                            .update()
+            return database.update(
+                            "insert into power_outlook (name, approval, run_id, started_at) values (?, ?, '', ?)",
+                            name,
+                            approval,
+                            now)
                     == 1;
         } catch (DuplicateKeyException anotherEngineWasFaster) {
             return false;
@@ -79,35 +83,19 @@ final class OutlookRows {
     }
 
     void started(String name, String run) {
-        jdbc.sql("update power_outlook set run_id = ? where name = ?")
-                .params(run, name)
-                .update();
+        database.update("update power_outlook set run_id = ? where name = ?", run, name);
     }
 
     /** Makes the next check due at once. */
     void outdate(String name) {
-        jdbc.sql("update power_outlook set started_at = ? where name = ?")
-                .params(Instant.EPOCH.atOffset(ZoneOffset.UTC), name)
-                .update();
+        database.update("update power_outlook set started_at = ? where name = ?", Instant.EPOCH, name);
     }
 
     void keep(String name, Outlook outlook) {
-        jdbc.sql("update power_outlook set body = ? where name = ?")
-                .params(Json.write(outlook), name)
-                .update();
+        database.update("update power_outlook set body = ? where name = ?", Json.write(outlook), name);
     }
 
     boolean remove(String name) {
-        return jdbc.sql("delete from power_outlook where name = ?").param(name).update() == 1;
-    }
-
-    private static Row read(ResultSet row, int index) throws SQLException {
-        String body = row.getString("body");
-        return new Row(
-                row.getString("name"),
-                row.getLong("approval"),
-                row.getString("run_id"),
-                row.getObject("started_at", OffsetDateTime.class).toInstant(),
-                body == null ? null : Json.read("an outlook", body, Outlook.class));
+        return database.update("delete from power_outlook where name = ?", name) == 1;
     }
 }

@@ -1,14 +1,10 @@
 package io.quiesce.automation.powerfailure;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -17,40 +13,30 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerFailureRows {
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select cluster, reported_by, failed_at, reported_at, refused_at, back_at, in_doubt as is_in_doubt,
+                settled as is_settled, version from power_failure\s""";
+
+    private final SqlClient database;
     private final Clock clock;
 
     PowerFailureRows(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
     Optional<PowerFailure> of(String cluster) {
-        return select("cluster = ?", cluster).optional();
+        return database.sql(SELECT + "where cluster = ?", cluster).optional(PowerFailure.class);
     }
 
     List<PowerFailure> unsettled() {
-        return select("settled = ?", false).list();
+        return database.sql(SELECT + "where settled = ?", false).list(PowerFailure.class);
     }
 
     /** Locks the cluster's row, so that new reports and the battery loop wait until the caller's transaction ends. */
     void lock(String cluster) {
-        select("cluster = ? for update", cluster).list();
-    }
-
-    private JdbcClient.MappedQuerySpec<PowerFailure> select(String condition, Object value) {
-        return jdbc.sql("select * from power_failure where " + condition)
-                .param(value)
-                .query((row, index) -> new PowerFailure(
-                        row.getString("cluster"),
-                        row.getString("reported_by"),
-                        instant(row, "failed_at"),
-                        instant(row, "reported_at"),
-                        instantOrNull(row, "refused_at"),
-                        instantOrNull(row, "back_at"),
-                        row.getBoolean("in_doubt"),
-                        row.getBoolean("settled"),
-                        row.getLong("version")));
+        database.sql(SELECT + "where cluster = ? for update", cluster).list(PowerFailure.class);
     }
 
     /** Records a report. It begins a new failure if the last one is over or in doubt. Call it outside a transaction. */
@@ -58,7 +44,7 @@ final class PowerFailureRows {
         Optional<PowerFailure> latest = of(cluster);
         Optional<PowerFailure> same =
                 latest.filter(failure -> failure.isOngoing(clock.instant()) && !failure.isInDoubt());
-        OffsetDateTime now = OffsetDateTime.now(clock);
+        Instant now = clock.instant();
         String sql = latest.isPresent()
                 ? """
                 update power_failure set failed_at = ?, reported_at = ?, reported_by = ?, refused_at = null,
@@ -66,11 +52,7 @@ final class PowerFailureRows {
                 : "insert into power_failure (failed_at, reported_at, reported_by, settled, cluster) values (?, ?, ?, ?, ?)";
         try {
             // a new failure is stored as settled, so that the timer skips it and the caller reacts to it first
-            jdbc.sql(sql)
-                    .param(same.map(failure -> failure.failedAt().atOffset(ZoneOffset.UTC))
-                            .orElse(now))
-                    .params(now, person, same.isEmpty(), cluster)
-                    .update();
+            database.update(sql, same.map(PowerFailure::failedAt).orElse(now), now, person, same.isEmpty(), cluster);
         } catch (DuplicateKeyException concurrentReport) {
             report(cluster, person);
         }
@@ -91,34 +73,22 @@ final class PowerFailureRows {
 
     /** Marks it as uncertain whether the power is still out. Does nothing if there is a newer report. */
     void doubt(PowerFailure failure) {
-        update(
-                "in_doubt = true where cluster = ? and reported_at = ?",
-                failure.cluster(),
-                failure.reportedAt().atOffset(ZoneOffset.UTC));
+        update("in_doubt = true where cluster = ? and reported_at = ?", failure.cluster(), failure.reportedAt());
     }
 
     /** Records that a report which named this cluster was refused, for this cluster or another. */
     void refused(String cluster) {
-        update("refused_at = ? where cluster = ?", OffsetDateTime.now(clock), cluster);
+        update("refused_at = ? where cluster = ?", clock.instant(), cluster);
     }
 
     /** Records that the power is back. Returns false if it was not out. */
     boolean back(String cluster, String person) {
         String change = "back_at = ?, reported_by = ?, settled = false where cluster = ? and back_at is null";
-        return update(change, OffsetDateTime.now(clock), person, cluster);
+        return update(change, clock.instant(), person, cluster);
     }
 
     private boolean update(String change, Object... values) {
         String sql = "update power_failure set version = version + 1, " + change;
-        return jdbc.sql(sql).params(values).update() > 0;
-    }
-
-    static Instant instant(ResultSet row, String column) throws SQLException {
-        return row.getObject(column, OffsetDateTime.class).toInstant();
-    }
-
-    static @Nullable Instant instantOrNull(ResultSet row, String column) throws SQLException {
-        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
+        return database.update(sql, values) > 0;
     }
 }

@@ -1,15 +1,11 @@
 package io.quiesce.automation.powerfailure;
 
-import static io.quiesce.automation.powerfailure.PowerFailureRows.instant;
-
 import io.quiesce.automation.notifications.AutomaticAnswers;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,33 +52,36 @@ final class PowerFailureRuns implements AutomaticAnswers {
      */
     record Yielding(String run, String reported, String reportedBy, Instant since) {}
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select r.root_id as run, r.cluster, r.begun_by_it as is_own, r.reported_at, r.replaced_runs as replaced
+                from power_failure_run r\s""";
+
+    private final SqlClient database;
     private final Clock clock;
 
     PowerFailureRuns(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
     /** Links a run to the failure's last report. For a run that is already linked, only that time is updated. */
     void join(String run, PowerFailure failure, boolean isOwn, int replaced) {
-        OffsetDateTime reported = failure.reportedAt().atOffset(ZoneOffset.UTC);
+        Instant reported = failure.reportedAt();
         String update = "update power_failure_run set reported_at = ? where root_id = ?";
         String insert =
                 """
                 insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
                 values (?, ?, ?, ?, ?, ?, ?)""";
-        if (jdbc.sql(update).params(reported, run).update() == 0) {
-            jdbc.sql(insert)
-                    .params(run, failure.cluster(), isOwn, failure.reportedBy(), reported, reported, replaced)
-                    .update();
+        if (database.update(update, reported, run) == 0) {
+            database.update(insert, run, failure.cluster(), isOwn, failure.reportedBy(), reported, reported, replaced);
         }
     }
 
     /** Returns the link of this run or of its parent. */
     Optional<Link> of(String run) {
-        return select("where root_id = coalesce((select parent_id from child_run where child_id = ?), ?)", run, run)
-                .optional();
+        String sql = SELECT + "where root_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
+        return database.sql(sql, run, run).optional(Link.class);
     }
 
     /** Returns the shutdowns of this failure, the latest first, without those that had to yield. */
@@ -91,43 +90,29 @@ final class PowerFailureRuns implements AutomaticAnswers {
                 """
                 join run on id = root_id where r.cluster = ? and reported_at >= ?
                 and root_id not in (select root_id from yielding_run) order by started_at desc, replaced_runs desc""";
-        return select(rest, failure.cluster(), failure.failedAt().atOffset(ZoneOffset.UTC))
-                .list();
-    }
-
-    private JdbcClient.MappedQuerySpec<Link> select(String rest, Object... values) {
-        return jdbc.sql("select r.* from power_failure_run r " + rest)
-                .params(values)
-                .query((row, index) -> new Link(
-                        row.getString("root_id"),
-                        row.getString("cluster"),
-                        row.getBoolean("begun_by_it"),
-                        instant(row, "reported_at"),
-                        row.getInt("replaced_runs")));
+        return database.sql(SELECT + rest, failure.cluster(), failure.failedAt())
+                .list(Link.class);
     }
 
     void addYielding(String run, PowerFailure failure) {
-        jdbc.sql("insert into yielding_run (root_id, reported, reported_by, since) values (?, ?, ?, ?)")
-                .params(run, failure.cluster(), failure.reportedBy(), OffsetDateTime.now(clock))
-                .update();
+        String sql = "insert into yielding_run (root_id, reported, reported_by, since) values (?, ?, ?, ?)";
+        database.update(sql, run, failure.cluster(), failure.reportedBy(), clock.instant());
     }
 
     /** Whether this run or its parent must make way for an emergency shutdown. */
     boolean yields(String run) {
         String sql =
                 "select count(*) from yielding_run where root_id = ? or root_id in (select parent_id from child_run where child_id = ?)";
-        return jdbc.sql(sql).params(run, run).query(Long.class).single() > 0;
+        return database.sql(sql, run, run).single(Long.class) > 0;
     }
 
     /** Returns the yielding runs that still hold a lock, or whose child does. */
     List<Yielding> yielding() {
-        return jdbc.sql("select * from yielding_run where root_id in (select coalesce(lender, root_id) from lease)")
-                .query((row, index) -> new Yielding(
-                        row.getString("root_id"),
-                        row.getString("reported"),
-                        row.getString("reported_by"),
-                        instant(row, "since")))
-                .list();
+        String sql =
+                """
+                select root_id as run, reported, reported_by, since from yielding_run where root_id in (select
+                    coalesce(lender, root_id) from lease)""";
+        return database.sql(sql).list(Yielding.class);
     }
 
     /** Returns when the runs that yield to this failure last rebooted or switched on each host. */
@@ -138,44 +123,27 @@ final class PowerFailureRuns implements AutomaticAnswers {
                 left join child_run k on k.parent_id = y.root_id join command c on c.root_id = coalesce(k.child_id, y.root_id)
                 where y.reported = ? and y.since >= ? and (c.line = 'power on' or c.command_id like '%.reboot')
                 group by c.cluster, c.node""";
-        Map<Target, Instant> requests = new HashMap<>();
-        jdbc.sql(sql)
-                .params(failure.cluster(), failure.failedAt().atOffset(ZoneOffset.UTC))
-                .query(row -> {
-                    requests.put(new Target(row.getString(1), row.getString(2)), instant(row, "sent_at"));
-                });
-        return requests;
+        return database.sql(sql, failure.cluster(), failure.failedAt()).toMap(Target.class, Instant.class);
     }
 
     /** Returns the open tasks of any run and of its children. Those that people were told of come last. */
     List<OpenTask> tasksOf(String run) {
         String sql =
                 """
-                select t.id, coalesce(t.element, ''), t.name, t.run, t.assignee is not null, %s from %s t
+                select t.id, coalesce(t.element, '') as "key", t.name, t.run,
+                    t.assignee is not null as is_claimed, %s as is_told
+                from %s t
                 where t.run = ? or t.run in (select child_id from child_run where parent_id = ?)
-                order by 6, t.since, t.id""";
-        return jdbc.sql(sql.formatted(IS_TOLD, EngineViews.TASKS))
-                .params(run, run)
-                .query((row, index) -> new OpenTask(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        row.getBoolean(5),
-                        row.getBoolean(6)))
-                .list();
+                order by is_told, t.since, t.id""";
+        return database.sql(sql.formatted(IS_TOLD, EngineViews.TASKS), run, run).list(OpenTask.class);
     }
 
     void told(String shutdown, OpenTask task) {
-        jdbc.sql("insert into power_failure_question (task_id, root_id) values (?, ?)")
-                .params(task.id(), shutdown)
-                .update();
+        database.update("insert into power_failure_question (task_id, root_id) values (?, ?)", task.id(), shutdown);
     }
 
     void tellAgain(String shutdown) {
-        jdbc.sql("delete from power_failure_question where root_id = ?")
-                .param(shutdown)
-                .update();
+        database.update("delete from power_failure_question where root_id = ?", shutdown);
     }
 
     @Override
@@ -186,8 +154,6 @@ final class PowerFailureRuns implements AutomaticAnswers {
                 join power_failure_run r on r.root_id = coalesce(c.parent_id, t.run)
                 join power_failure f on f.cluster = r.cluster
                 where not f.settled and not %s""";
-        return jdbc.sql(sql.formatted(EngineViews.TASKS, IS_TOLD))
-                .query((row, index) -> row.getString(1))
-                .set();
+        return database.sql(sql.formatted(EngineViews.TASKS, IS_TOLD)).set(String.class);
     }
 }

@@ -1,16 +1,11 @@
 package io.quiesce.automation.schedule;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.record.transcript.NeededRuns;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,44 +20,39 @@ public final class Readinesses implements NeededRuns {
 
     private static final String SELECT =
             """
-            select r.*, (select seconds from run_time t
+            select cluster, runbook, node, answer, reason, run_id, checked_at, last_ready_at,
+                (select seconds from run_time t
                 where t.cluster = r.cluster and t.runbook = r.runbook and r.node = '') as last_run_seconds
             from readiness r""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     Readinesses(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /** Sorted by cluster, runbook and node. An entry of a schedule is missing until its first run has ended. */
     public List<Readiness> all() {
-        return jdbc.sql(SELECT + " order by cluster, runbook, node")
-                .query(Readinesses::read)
-                .list();
+        return database.sql(SELECT + " order by cluster, runbook, node").list(Readiness.class);
     }
 
     public List<Readiness> of(String cluster) {
-        return jdbc.sql(SELECT + " where cluster = ? order by runbook, node")
-                .param(cluster)
-                .query(Readinesses::read)
-                .list();
+        return database.sql(SELECT + " where cluster = ? order by runbook, node", cluster)
+                .list(Readiness.class);
     }
 
     /** Returns the runs behind the answers, and those that the last notifications link to. */
     @Override
     public Set<String> now() {
         String sql = "select run_id from readiness union select changed_by from readiness";
-        return new HashSet<>(
-                jdbc.sql(sql).query((row, index) -> row.getString(1)).list());
+        return database.sql(sql).set(String.class);
     }
 
     /** Stores an answer, and returns the one before it. */
     Optional<Answer> keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId, Instant at) {
-        Optional<Readiness> before = jdbc.sql(SELECT + OF_SUBJECT + " for update")
-                .params(subject.key())
-                .query(Readinesses::read)
-                .optional();
+        Optional<Readiness> before = database.sql(
+                        SELECT + OF_SUBJECT + " for update", subject.cluster(), subject.runbook(), subject.node())
+                .optional(Readiness.class);
         String sql = before.isEmpty()
                 ? """
                   insert into readiness
@@ -75,42 +65,26 @@ public final class Readinesses implements NeededRuns {
                   where cluster = :cluster and runbook = :runbook and node = :node""";
         Instant ready =
                 answer == Answer.READY ? at : before.map(Readiness::lastReadyAt).orElse(null);
-        jdbc.sql(sql)
+        database.sql(sql)
                 .param("cluster", subject.cluster())
                 .param("runbook", subject.runbook())
                 .param("node", subject.node())
                 .param("timer", byTimer)
-                .param("answer", answer.name())
+                .param("answer", answer)
                 .param("reason", Finding.abridged(reason))
                 .param("run", runId)
-                .param("at", at.atOffset(ZoneOffset.UTC))
-                .param("ready", ready == null ? null : ready.atOffset(ZoneOffset.UTC), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("at", at)
+                .param("ready", ready)
                 .update();
         return before.map(Readiness::answer);
     }
 
     List<Subject> subjects(boolean byTimer) {
-        return jdbc.sql("select cluster, runbook, node from readiness where by_timer = ?")
-                .param(byTimer)
-                .query((row, index) -> new Subject(row.getString(1), row.getString(2), row.getString(3)))
-                .list();
+        return database.sql("select cluster, runbook, node from readiness where by_timer = ?", byTimer)
+                .list(Subject.class);
     }
 
     void remove(Subject subject) {
-        jdbc.sql("delete from readiness" + OF_SUBJECT).params(subject.key()).update();
-    }
-
-    private static Readiness read(ResultSet row, int index) throws SQLException {
-        OffsetDateTime ready = row.getObject("last_ready_at", OffsetDateTime.class);
-        return new Readiness(
-                row.getString("cluster"),
-                row.getString("runbook"),
-                row.getString("node"),
-                Answer.valueOf(row.getString("answer")),
-                row.getString("reason"),
-                row.getString("run_id"),
-                row.getObject("checked_at", OffsetDateTime.class).toInstant(),
-                ready == null ? null : ready.toInstant(),
-                row.getObject("last_run_seconds", Long.class));
+        database.update("delete from readiness" + OF_SUBJECT, subject.cluster(), subject.runbook(), subject.node());
     }
 }

@@ -1,9 +1,7 @@
 package io.quiesce.automation.schedule;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.Map;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -13,29 +11,26 @@ import org.springframework.stereotype.Component;
 @Component
 final class ScheduleRows {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     ScheduleRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     Map<Subject, Instant> all() {
-        Map<Subject, Instant> all = new HashMap<>();
-        jdbc.sql("select cluster, runbook, node, last_at from schedule").query(row -> {
-            all.put(
-                    new Subject(row.getString(1), row.getString(2), row.getString(3)),
-                    row.getObject(4, OffsetDateTime.class).toInstant());
-        });
-        return all;
+        return database.sql("select cluster, runbook, node, last_at from schedule")
+                .toMap(Subject.class, Instant.class);
     }
 
     /** Call it outside a transaction. */
     void add(Subject subject, Instant last) {
         try {
-            jdbc.sql("insert into schedule (cluster, runbook, node, last_at) values (?, ?, ?, ?)")
-                    .params(subject.key())
-                    .param(last.atOffset(ZoneOffset.UTC))
-                    .update();
+            database.update(
+                    "insert into schedule (cluster, runbook, node, last_at) values (?, ?, ?, ?)",
+                    subject.cluster(),
+                    subject.runbook(),
+                    subject.node(),
+                    last);
         } catch (DuplicateKeyException raced) {
             // another engine has added it, and its time counts
         }
@@ -43,12 +38,7 @@ final class ScheduleRows {
 
     /** Moves the entry on to {@code now}. Returns false if another engine has done so since {@code last} was read. */
     boolean claim(Subject subject, Instant last, Instant now) {
-        return jdbc.sql(
-                                "update schedule set last_at = ? where cluster = ? and runbook = ? and node = ? and last_at = ?")
-                        .param(now.atOffset(ZoneOffset.UTC))
-                        .params(subject.key())
-                        .param(last.atOffset(ZoneOffset.UTC))
-                        .update()
-                == 1;
+        String sql = "update schedule set last_at = ? where cluster = ? and runbook = ? and node = ? and last_at = ?";
+        return database.update(sql, now, subject.cluster(), subject.runbook(), subject.node(), last) == 1;
     }
 }

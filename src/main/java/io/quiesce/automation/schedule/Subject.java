@@ -3,7 +3,6 @@ package io.quiesce.automation.schedule;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.run.lease.ReadOnlyRun;
-import java.util.List;
 
 /**
  * Identifies a schedule entry. At most one scheduled run is active for each.
@@ -18,10 +17,5 @@ record Subject(String cluster, String runbook, String node) {
 
     static Subject of(Cluster cluster, PlanOnly entry) {
         return new Subject(cluster.name(), entry.runbook(), entry.node());
-    }
-
-    /** The values for {@code cluster = ? and runbook = ? and node = ?}. */
-    List<String> key() {
-        return List.of(cluster, runbook, node);
     }
 }

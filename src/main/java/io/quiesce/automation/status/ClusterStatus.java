@@ -1,9 +1,9 @@
 package io.quiesce.automation.status;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.ClusterState;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,26 +17,23 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ClusterStatus {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     ClusterStatus(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /** Returns the newest state; empty if the cluster was never checked. A run may have changed the cluster since. */
     public Optional<ClusterState> latest(String cluster) {
-        return jdbc.sql(
-                        "select body from cluster_state where cluster = ? order by checked_at desc fetch first 1 rows only")
-                .param(cluster)
-                .query(String.class)
-                .optional()
-                .map(ClusterStatus::read);
+        String sql =
+                "select body from cluster_state where cluster = ? order by checked_at desc fetch first 1 rows only";
+        return database.sql(sql, cluster).optional(String.class).map(ClusterStatus::read);
     }
 
     /** Returns the newest state of each cluster that has one, by name. */
     public Map<String, ClusterState> all() {
         Map<String, ClusterState> states = new TreeMap<>();
-        jdbc.sql("select body from cluster_state order by checked_at").query(String.class).list().stream()
+        database.sql("select body from cluster_state order by checked_at").list(String.class).stream()
                 .map(ClusterStatus::read)
                 .forEach(state -> states.put(state.cluster(), state));
         return states;
@@ -44,10 +41,8 @@ public final class ClusterStatus {
 
     /** Returns the state that was taken right after a run that held the cluster lock. It never changes. */
     public Optional<ClusterState> after(String runId) {
-        return jdbc.sql("select body from state_after where root_id = ? and body is not null")
-                .param(runId)
-                .query(String.class)
-                .optional()
+        return database.sql("select body from state_after where root_id = ? and body is not null", runId)
+                .optional(String.class)
                 .map(ClusterStatus::read);
     }
 
@@ -55,9 +50,9 @@ public final class ClusterStatus {
     public Map<String, ClusterState> afterEach(List<String> runIds) {
         Map<String, ClusterState> states = new TreeMap<>();
         if (!runIds.isEmpty()) {
-            jdbc.sql("select root_id, body from state_after where root_id in (:ids) and body is not null")
+            database.sql("select root_id, body from state_after where root_id in (:ids) and body is not null")
                     .param("ids", runIds)
-                    .query(row -> {
+                    .forEachRow(row -> {
                         states.put(row.getString(1), read(row.getString(2)));
                     });
         }
@@ -67,7 +62,7 @@ public final class ClusterStatus {
     /** Whether {@link #after} is still to come. */
     public boolean isAwaitedAfter(String runId) {
         String sql = "select count(*) from state_after where root_id = ? and body is null";
-        return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
+        return database.sql(sql, runId).single(Long.class) > 0;
     }
 
     /** Returns the clusters whose status run is in progress or about to start. */
@@ -75,7 +70,7 @@ public final class ClusterStatus {
         String sql = "select cluster from read_only_run where kind = 'STATUS' and ended_at is null"
                 + " union select cluster from status_request" + " union select cluster from state_after where "
                 + StatusQueue.DUE_AFTER_RUN;
-        return Set.copyOf(jdbc.sql(sql).query((row, index) -> row.getString(1)).list());
+        return Set.copyOf(database.sql(sql).list(String.class));
     }
 
     public boolean isBeingChecked(String cluster) {
@@ -90,13 +85,11 @@ public final class ClusterStatus {
      */
     public void request(String cluster, String person) {
         String waits = "select count(*) from status_request where cluster = ?";
-        if (jdbc.sql(waits).param(cluster).query(Long.class).single() > 0) {
+        if (database.sql(waits, cluster).single(Long.class) > 0) {
             return;
         }
         try {
-            jdbc.sql("insert into status_request (cluster, person) values (?, ?)")
-                    .params(cluster, person)
-                    .update();
+            database.update("insert into status_request (cluster, person) values (?, ?)", cluster, person);
         } catch (DuplicateKeyException waiting) {
             // the request that waits will answer this one too
         }
@@ -109,16 +102,15 @@ public final class ClusterStatus {
                 .map(found::following)
                 .orElse(found);
         String body = Json.write(state);
-        OffsetDateTime at = state.checkedAt().atOffset(ZoneOffset.UTC);
-        jdbc.sql("delete from cluster_state where cluster = ? and checked_at <= ?")
-                .params(state.cluster(), at)
-                .update();
-        jdbc.sql("insert into cluster_state (status_run, cluster, checked_at, body) values (?, ?, ?, ?)")
-                .params(state.runId(), state.cluster(), at, body)
-                .update();
-        jdbc.sql("update state_after set body = ? where status_run = ?")
-                .params(body, state.runId())
-                .update();
+        Instant at = state.checkedAt();
+        database.update("delete from cluster_state where cluster = ? and checked_at <= ?", state.cluster(), at);
+        database.update(
+                "insert into cluster_state (status_run, cluster, checked_at, body) values (?, ?, ?, ?)",
+                state.runId(),
+                state.cluster(),
+                at,
+                body);
+        database.update("update state_after set body = ? where status_run = ?", body, state.runId());
     }
 
     private static ClusterState read(String body) {

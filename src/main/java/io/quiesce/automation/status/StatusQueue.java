@@ -1,5 +1,6 @@
 package io.quiesce.automation.status;
 
+import io.quiesce.core.database.SqlClient;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -15,10 +16,10 @@ final class StatusQueue {
     static final String DUE_AFTER_RUN =
             "status_run is null and root_id not in (select root_id from lease where state <> 'unknown')";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     StatusQueue(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     record Request(String cluster, String person) {}
@@ -27,38 +28,31 @@ final class StatusQueue {
     record AfterRun(String cluster, String runId) {}
 
     List<Request> requests() {
-        return jdbc.sql("select cluster, person from status_request")
-                .query(Request.class)
-                .list();
+        return database.sql("select cluster, person from status_request").list(Request.class);
     }
 
     boolean take(Request request) {
         String sql = "delete from status_request where cluster = ?";
-        return jdbc.sql(sql).param(request.cluster()).update() > 0;
+        return database.update(sql, request.cluster()) > 0;
     }
 
     void await(AfterRun run) {
-        jdbc.sql("insert into state_after (root_id, cluster) values (?, ?)")
-                .params(run.runId(), run.cluster())
-                .update();
+        database.update("insert into state_after (root_id, cluster) values (?, ?)", run.runId(), run.cluster());
     }
 
     List<AfterRun> dueAfterRuns() {
-        return jdbc.sql("select cluster, root_id as runId from state_after where " + DUE_AFTER_RUN
+        return database.sql("select cluster, root_id as run_id from state_after where " + DUE_AFTER_RUN
                         + " order by root_id")
-                .query(AfterRun.class)
-                .list();
+                .list(AfterRun.class);
     }
 
     /** Reserves the row until {@link #answerWith} names its status run, in the same transaction. */
     boolean take(AfterRun run) {
         String sql = "update state_after set status_run = '' where root_id = ? and status_run is null";
-        return jdbc.sql(sql).param(run.runId()).update() > 0;
+        return database.update(sql, run.runId()) > 0;
     }
 
     void answerWith(AfterRun run, String statusRun) {
-        jdbc.sql("update state_after set status_run = ? where root_id = ?")
-                .params(statusRun, run.runId())
-                .update();
+        database.update("update state_after set status_run = ? where root_id = ?", statusRun, run.runId());
     }
 }

@@ -39,6 +39,12 @@ public record AuditEntry(
         String text,
         Map<String, String> details) {
 
+    /** The columns that {@link #read} needs. */
+    public static final String COLUMNS =
+            """
+            no, happened_at, kind, category, person, second_person, cluster, node, run_id, runbook, comment_text,
+                forced, imported, text, details""";
+
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);

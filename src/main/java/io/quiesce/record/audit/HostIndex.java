@@ -1,8 +1,8 @@
 package io.quiesce.record.audit;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,12 @@ public final class HostIndex {
             select d.event_no from audit_run_host r
             left join audit_decision_host d on d.node = '' and d.run_id = r.run_id where r.node = ?""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
+    private final AuditRows events;
 
     HostIndex(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
+        this.events = new AuditRows(jdbc);
     }
 
     /** Indexes a stored event, in the caller's transaction. */
@@ -40,13 +42,10 @@ public final class HostIndex {
     /** Notes that a run has changed a host, and so has the series or site that started the run. */
     void addChange(String runId, String node) {
         String known = "select count(*) from audit_run_host where run_id = ? and node = ?";
-        if (runId.isEmpty()
-                || jdbc.sql(known).params(runId, node).query(Long.class).single() > 0) {
+        if (runId.isEmpty() || database.sql(known, runId, node).single(Long.class) > 0) {
             return;
         }
-        jdbc.sql("insert into audit_run_host (run_id, node) values (?, ?)")
-                .params(runId, node)
-                .update();
+        database.update("insert into audit_run_host (run_id, node) values (?, ?)", runId, node);
         findStart(runId).ifPresent(start -> addChange(start.detail("parent"), node));
     }
 
@@ -56,10 +55,7 @@ public final class HostIndex {
                 "select node from seen_node where cluster = ? union select node from audit_run_host where run_id = ?";
         // the run of a site also changes the hosts of other clusters
         String runId = decision.cluster().equals(start.cluster()) ? decision.runId() : "";
-        Set<String> known = jdbc.sql(sql)
-                .params(decision.cluster(), runId)
-                .query(String.class)
-                .set();
+        Set<String> known = database.sql(sql, decision.cluster(), runId).set(String.class);
         DecisionHosts hosts = DecisionHosts.of(decision, start, findForcedObjects(decision), known);
         hosts.named().forEach(node -> link(decision, node));
         if (hosts.coversRun()) {
@@ -68,13 +64,12 @@ public final class HostIndex {
     }
 
     private void link(AuditEntry decision, String node) {
-        jdbc.sql("insert into audit_decision_host (node, run_id, event_no) values (?, ?, ?)")
-                .params(node, decision.runId(), decision.no())
-                .update();
+        String sql = "insert into audit_decision_host (node, run_id, event_no) values (?, ?, ?)";
+        database.update(sql, node, decision.runId(), decision.no());
     }
 
     private Optional<AuditEntry> findStart(String runId) {
-        return new AuditRows(jdbc).findStart(runId);
+        return events.findStart(runId);
     }
 
     /** The event names only the first few objects with their nodes, but the run's record has the whole request. */
@@ -90,12 +85,7 @@ public final class HostIndex {
         String requestedAt = event.detail("requestedAt");
         List<String> objects = new ArrayList<>();
         // the time of a decision is rounded, and that of an event is truncated
-        jdbc
-                .sql(sql)
-                .params(event.runId(), event.at().plusMillis(1).atOffset(ZoneOffset.UTC))
-                .query(ForceRow.class)
-                .list()
-                .stream()
+        database.sql(sql, event.runId(), event.at().plusMillis(1)).list(ForceRow.class).stream()
                 .filter(row -> requestedAt.isEmpty()
                         || requestedAt.equals(row.decidedAt().toString()))
                 .findFirst()

@@ -35,7 +35,7 @@ final class HostsOfEarlierEvents extends BaseJavaMigration {
         for (long no : jdbc.sql("select no from audit_event where category = 'decisions'")
                 .query(Long.class)
                 .list()) {
-            index.add(jdbc.sql("select * from audit_event where no = ?")
+            index.add(jdbc.sql("select " + AuditEntry.COLUMNS + " from audit_event where no = ?")
                     .param(no)
                     .query(AuditEntry::read)
                     .single());

@@ -1,11 +1,11 @@
 package io.quiesce.record.results;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import java.time.Clock;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,13 +22,13 @@ public final class StepResults {
             select no, step, instance_id, changed_at as at, kind, title, summary, row_count, ok_count, closed
             from step_result where root_id = ? order by no""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
     private final AuditLog audit;
     private final Clock clock;
 
     StepResults(JdbcClient jdbc, Transcript transcript, AuditLog audit, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
         this.audit = audit;
         this.clock = clock;
@@ -36,7 +36,7 @@ public final class StepResults {
 
     /** Returns the results of a run without their rows, the oldest first. */
     public List<ResultSummary> findSummaries(String runId) {
-        return jdbc.sql(SUMMARIES).param(runId).query(ResultSummary.class).list();
+        return database.sql(SUMMARIES, runId).list(ResultSummary.class);
     }
 
     /** Returns empty if the run has no result with this number. */
@@ -70,10 +70,7 @@ public final class StepResults {
 
     private void close(String runId, long no, String person) {
         transcript.write(() -> {
-            if (jdbc.sql("update step_result set closed = true where no = ? and not closed")
-                            .param(no)
-                            .update()
-                    > 0) {
+            if (database.update("update step_result set closed = true where no = ? and not closed", no) > 0) {
                 ResultEvents.from(find(runId, no).orElseThrow(), person)
                         .forEach(event -> audit.record(event.withRun(runId)));
             }
@@ -86,10 +83,8 @@ public final class StepResults {
     }
 
     private StepResult withRows(ResultSummary header) {
-        String body = jdbc.sql("select body from step_result where no = ?")
-                .param(header.no())
-                .query(String.class)
-                .single();
+        String body = database.sql("select body from step_result where no = ?", header.no())
+                .single(String.class);
         ResultTable table = Json.read("the result of a step", body, ResultTable.class);
         return new StepResult(header, table.columns(), table.rows());
     }
@@ -106,20 +101,21 @@ public final class StepResults {
                 insert into step_result (instance_id, step, title, summary, row_count, ok_count, changed_at, body,
                     root_id, kind, closed)
                 values ((select instance_id from work where id = ?), ?, ?, ?, ?, ?, ?, ?, ?, ?, false)""";
-        List<Object> values = List.of(
-                origin.workId(),
-                origin.step(),
-                table.title(),
-                table.summary(),
-                table.rows().size(),
-                table.rows().stream().filter(ResultRow::ok).count(),
-                clock.instant().atOffset(ZoneOffset.UTC),
-                Json.write(table.withoutSecrets()),
-                origin.runId(),
-                table.kind());
+        Object[] values = {
+            origin.workId(),
+            origin.step(),
+            table.title(),
+            table.summary(),
+            table.rows().size(),
+            table.rows().stream().filter(ResultRow::ok).count(),
+            clock.instant(),
+            Json.write(table.withoutSecrets()),
+            origin.runId(),
+            table.kind()
+        };
         transcript.write(() -> {
-            if (jdbc.sql(update).params(values).update() == 0) {
-                jdbc.sql(insert).params(values).update();
+            if (database.update(update, values) == 0) {
+                database.update(insert, values);
             }
         });
     }

@@ -1,6 +1,8 @@
 package io.quiesce.record.seal;
 
 import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.seal.chain.Seal;
 import io.quiesce.record.seal.chain.Stamp;
@@ -10,15 +12,14 @@ import java.io.UncheckedIOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -29,10 +30,12 @@ final class SealRows {
     private static final int PART_BYTES = 512 * 1024;
     private static final int PAGE = 1_000;
 
-    private final JdbcClient jdbc;
+    private static final String SELECT = "select no, made_at, body, total_events, last_event, settled from seal ";
+
+    private final SqlClient database;
 
     SealRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /** A seal, with the counters that the table's definition explains. */
@@ -46,23 +49,20 @@ final class SealRows {
     }
 
     Link head() {
-        return jdbc.sql("select * from seal where no = (select max(no) from seal)")
-                .query(SealRows::link)
-                .optional()
+        return database.sql(SELECT + "where no = (select max(no) from seal)")
+                .optional(SealRows::link)
                 .orElse(Link.BEFORE_FIRST);
     }
 
     boolean contains(Stamp stamp) {
-        return jdbc.sql("select * from seal where no = ?")
-                .param(stamp.number())
-                .query(SealRows::link)
-                .optional()
+        return database.sql(SELECT + "where no = ?", stamp.number())
+                .optional(SealRows::link)
                 .filter(link -> link.stamp().hash().equals(stamp.hash()))
                 .isPresent();
     }
 
     private static Link link(ResultSet row, int index) throws SQLException {
-        Instant made = row.getObject("made_at", OffsetDateTime.class).toInstant();
+        Instant made = SqlTimes.read(row, "made_at");
         return new Link(
                 new Stamp(row.getLong("no"), made, Sha256.of(row.getString("body"))),
                 row.getLong("total_events"),
@@ -72,23 +72,19 @@ final class SealRows {
 
     /** Returns the highest number of an event that was sealed before this time, or 0. */
     long lastEventBefore(Instant time) {
-        return jdbc.sql("select last_event from seal where no = (select max(no) from seal where made_at < ?)")
-                .param(time.atOffset(ZoneOffset.UTC))
-                .query(Long.class)
-                .optional()
+        return database.sql("select last_event from seal where no = (select max(no) from seal where made_at < ?)", time)
+                .optional(Long.class)
                 .orElse(0L);
     }
 
     List<AuditEntry> unsealedAfter(long number) {
         String sql =
                 """
-                select e.* from audit_event e
+                select %s from audit_event e
                 where e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
                 order by e.no fetch first %d rows only""";
-        return jdbc.sql(sql.formatted(Seal.MAX_EVENTS))
-                .param(number)
-                .query(AuditEntry::read)
-                .list();
+        return database.sql(sql.formatted(AuditEntry.COLUMNS, Seal.MAX_EVENTS), number)
+                .list(AuditEntry::read);
     }
 
     /** Returns events that no seal will ever cover: too old for the next one, or assigned to one that does not exist. */
@@ -100,61 +96,57 @@ final class SealRows {
                 union all
                 select s.event_no from sealed_event s where not exists (select 1 from seal where seal.no = s.seal_no)
                 order by 1 fetch first %d rows only""";
-        return jdbc.sql(sql.formatted(atMost))
-                .param(settled)
-                .query((row, index) -> row.getLong(1))
-                .list();
+        return database.sql(sql.formatted(atMost), settled).list(Long.class);
     }
 
     int countAfter(long number, int atMost) {
-        return jdbc.sql("select count(*) from (select no from audit_event where no > ? fetch first %d rows only) e"
-                        .formatted(atMost))
-                .param(number)
-                .query(Integer.class)
-                .single();
+        String sql = "select count(*) from (select no from audit_event where no > ? fetch first %d rows only) e"
+                .formatted(atMost);
+        return database.sql(sql, number).single(Integer.class);
     }
 
     Set<Long> unsealedAmong(Collection<Long> events) {
         Set<Long> unsealed = new HashSet<>(events);
         if (!events.isEmpty()) {
-            jdbc.sql("select event_no from sealed_event where event_no in (:events)")
+            database.sql("select event_no from sealed_event where event_no in (:events)")
                     .param("events", events)
-                    .query((row, index) -> row.getLong(1))
-                    .list()
+                    .list(Long.class)
                     .forEach(unsealed::remove);
         }
         return unsealed;
     }
 
     boolean isRemoved(String run) {
-        return jdbc.sql("select removed from sealed_run where run_id = ?")
-                .param(run)
-                .query(Boolean.class)
-                .optional()
+        return database.sql("select removed from sealed_run where run_id = ?", run)
+                .optional(Boolean.class)
                 .orElse(false);
     }
 
     /** Call it in a transaction. The seal's number comes first: a second engine fails on it, so the chain never forks. */
     void insert(Link link, Seal seal, String signature, List<SpooledRecord> records) {
-        jdbc.sql(
-                        """
-                        insert into seal (no, made_at, body, signature, total_events, last_event, settled)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
-                .params(seal.number(), seal.time().atOffset(ZoneOffset.UTC), seal.text(), signature)
-                .params(link.totalEvents(), link.lastEvent(), link.settled())
-                .update();
+        database.update(
+                """
+                insert into seal (no, made_at, body, signature, total_events, last_event, settled)
+                values (?, ?, ?, ?, ?, ?, ?)""",
+                seal.number(),
+                seal.time(),
+                seal.text(),
+                signature,
+                link.totalEvents(),
+                link.lastEvent(),
+                link.settled());
         if (!seal.events().isEmpty()) {
             List<Object[]> pairs = seal.events().stream()
                     .map(event -> new Object[] {Long.valueOf(event.name()), seal.number()})
                     .toList();
-            jdbc.sql("insert into sealed_event (event_no, seal_no) values :pairs")
+            database.sql("insert into sealed_event (event_no, seal_no) values :pairs")
                     .param("pairs", pairs)
                     .update();
         }
         records.forEach(this::insert);
         for (String run : seal.removed()) {
-            jdbc.sql("delete from sealed_record where run_id = ?").param(run).update();
-            jdbc.sql("delete from sealed_run where run_id = ?").param(run).update();
+            database.update("delete from sealed_record where run_id = ?", run);
+            database.update("delete from sealed_run where run_id = ?", run);
             insertRun(run, true);
         }
     }
@@ -165,9 +157,11 @@ final class SealRows {
             InputStream in = record.compressed();
             byte[] bytes = in.readNBytes(PART_BYTES);
             for (int part = 0; bytes.length > 0; part++) {
-                jdbc.sql("insert into sealed_record (run_id, part, bytes) values (?, ?, ?)")
-                        .params(record.runId(), part, bytes)
-                        .update();
+                database.update(
+                        "insert into sealed_record (run_id, part, bytes) values (?, ?, ?)",
+                        record.runId(),
+                        part,
+                        bytes);
                 bytes = in.readNBytes(PART_BYTES);
             }
         } catch (IOException e) {
@@ -176,9 +170,7 @@ final class SealRows {
     }
 
     private void insertRun(String run, boolean removed) {
-        jdbc.sql("insert into sealed_run (run_id, removed) values (?, ?)")
-                .params(run, removed)
-                .update();
+        database.update("insert into sealed_run (run_id, removed) values (?, ?)", run, removed);
     }
 
     /**
@@ -188,12 +180,10 @@ final class SealRows {
     List<AuditEntry> eventsOf(long seal) {
         String sql =
                 """
-                select e.* from sealed_event s join audit_event e on e.no = s.event_no
+                select %s from sealed_event s join audit_event e on e.no = s.event_no
                 where s.seal_no = ? order by s.event_no fetch first %d rows only""";
-        return jdbc.sql(sql.formatted(2 * Seal.MAX_EVENTS))
-                .param(seal)
-                .query(AuditEntry::read)
-                .list();
+        return database.sql(sql.formatted(AuditEntry.COLUMNS, 2 * Seal.MAX_EVENTS), seal)
+                .list(AuditEntry::read);
     }
 
     /** @param runs the ids of the runs that have a sealed record */
@@ -201,16 +191,15 @@ final class SealRows {
 
     /** One statement, so that each record comes with its seal, also while an engine seals. */
     Contents contents() {
-        String sql = "select max(no), null from seal union all select 0, run_id from sealed_record where part = 0";
-        return jdbc.sql(sql).query(row -> {
-            long lastSeal = 0;
-            List<String> runs = new ArrayList<>();
-            while (row.next()) {
-                lastSeal = Math.max(lastSeal, row.getLong(1));
-                Optional.ofNullable(row.getString(2)).ifPresent(runs::add);
-            }
-            return new Contents(lastSeal, runs);
-        });
+        record Row(long seal, @Nullable String runId) {}
+        String sql =
+                """
+                select coalesce(max(no), 0) as seal, null as run_id from seal
+                union all select 0, run_id from sealed_record where part = 0""";
+        List<Row> rows = database.sql(sql).list(Row.class);
+        return new Contents(
+                rows.stream().mapToLong(Row::seal).reduce(0, Math::max),
+                rows.stream().map(Row::runId).filter(Objects::nonNull).toList());
     }
 
     /** Returns the numbers of the seals in ascending order, and loads them only as they are read. */
@@ -220,40 +209,30 @@ final class SealRows {
     }
 
     private List<Long> page(long after, long upTo) {
-        return jdbc.sql("select no from seal where no > ? and no <= ? order by no fetch first %d rows only"
-                        .formatted(PAGE))
-                .params(after, upTo)
-                .query((row, index) -> row.getLong(1))
-                .list();
+        String sql =
+                "select no from seal where no > ? and no <= ? order by no fetch first %d rows only".formatted(PAGE);
+        return database.sql(sql, after, upTo).list(Long.class);
     }
 
     /** @param column {@code body} or {@code signature} */
     String text(long seal, String column) {
-        return jdbc.sql("select " + column + " from seal where no = ?")
-                .param(seal)
-                .query(String.class)
-                .optional()
+        return database.sql("select " + column + " from seal where no = ?", seal)
+                .optional(String.class)
                 .orElse("");
     }
 
     Optional<byte[]> part(String run, int part) {
-        return jdbc.sql("select bytes from sealed_record where run_id = ? and part = ?")
-                .params(run, part)
-                .query((row, index) -> row.getBytes(1))
-                .optional();
+        return database.sql("select bytes from sealed_record where run_id = ? and part = ?", run, part)
+                .optional(byte[].class);
     }
 
     boolean hasRecord(String run) {
-        return jdbc.sql("select count(*) from sealed_record where run_id = ? and part = 0")
-                        .param(run)
-                        .query(Long.class)
-                        .single()
+        return database.sql("select count(*) from sealed_record where run_id = ? and part = 0", run)
+                        .single(Long.class)
                 > 0;
     }
 
     long removedRuns() {
-        return jdbc.sql("select count(*) from sealed_run where removed")
-                .query(Long.class)
-                .single();
+        return database.sql("select count(*) from sealed_run where removed").single(Long.class);
     }
 }

@@ -1,7 +1,7 @@
 package io.quiesce.record.transcript;
 
+import io.quiesce.core.database.SqlClient;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,16 +15,15 @@ import org.springframework.stereotype.Component;
 @Component
 public final class AbortedRuns {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     AbortedRuns(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     public void keep(String runId, RecordedAbort abort) {
-        jdbc.sql("insert into aborted_run (root_id, person, reason) values (?, ?, ?)")
-                .params(runId, abort.person(), abort.reason())
-                .update();
+        String sql = "insert into aborted_run (root_id, person, reason) values (?, ?, ?)";
+        database.update(sql, runId, abort.person(), abort.reason());
     }
 
     public Optional<RecordedAbort> of(String runId) {
@@ -33,14 +32,11 @@ public final class AbortedRuns {
 
     /** Maps each run's id to its abort. Runs without a recorded abort have no entry. */
     public Map<String, RecordedAbort> of(Collection<String> runIds) {
-        Map<String, RecordedAbort> aborts = new HashMap<>();
-        if (!runIds.isEmpty()) {
-            jdbc.sql("select root_id, person, reason from aborted_run where root_id in (:ids)")
-                    .param("ids", runIds)
-                    .query(row -> {
-                        aborts.put(row.getString(1), new RecordedAbort(row.getString(2), row.getString(3)));
-                    });
+        if (runIds.isEmpty()) {
+            return Map.of();
         }
-        return aborts;
+        return database.sql("select root_id, person, reason from aborted_run where root_id in (:ids)")
+                .param("ids", runIds)
+                .toMap(String.class, RecordedAbort.class);
     }
 }

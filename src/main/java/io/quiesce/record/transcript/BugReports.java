@@ -1,10 +1,9 @@
 package io.quiesce.record.transcript;
 
 import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +22,13 @@ public final class BugReports {
 
     private static final int MAX_TITLE = 1_000;
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate transaction;
     private final Transcript transcript;
     private final Clock clock;
 
     BugReports(JdbcClient jdbc, TransactionTemplate transaction, Transcript transcript, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transaction = transaction;
         this.transcript = transcript;
         this.clock = clock;
@@ -48,9 +47,8 @@ public final class BugReports {
     public void keep(
             String runId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
         String count = "select count(*) from bug_report where root_id = ? and begun_at = ?";
-        OffsetDateTime begunAt = begun.atOffset(ZoneOffset.UTC);
         transaction.executeWithoutResult(status -> {
-            if (jdbc.sql(count).params(runId, begunAt).query(Integer.class).single() == 0) {
+            if (database.sql(count, runId, begun).single(Integer.class) == 0) {
                 List<BugReportSummary> newestFirst = of(runId);
                 int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
                 insert(runId, number, false, begun, asItIs);
@@ -67,14 +65,15 @@ public final class BugReports {
                 """
                 insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
                 values (?, ?, ?, ?, ?, ?, ?)""";
-        jdbc.sql(sql)
-                .params(runId, number, masked, begun.atOffset(ZoneOffset.UTC))
-                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, storable(form.markdown()))
-                .update();
-        new TreeMap<>(form.logs()).forEach((path, text) -> jdbc.sql(
-                        "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)")
-                .params(runId, number, masked, path, storable(text))
-                .update());
+        database.update(sql, runId, number, masked, begun, Instant.now(clock), title, storable(form.markdown()));
+        new TreeMap<>(form.logs())
+                .forEach((path, text) -> database.update(
+                        "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)",
+                        runId,
+                        number,
+                        masked,
+                        path,
+                        storable(text)));
     }
 
     /** Hides known secrets, even in the unmasked report. */
@@ -88,25 +87,19 @@ public final class BugReports {
                 """
                 select no as number, made_at as at, title from bug_report
                 where root_id = ? and not masked order by no desc""";
-        return jdbc.sql(sql).param(runId).query(BugReportSummary.class).list();
+        return database.sql(sql, runId).list(BugReportSummary.class);
     }
 
     /** A report of a run in one of its forms; empty if there is no such report. */
     public Optional<BugReportText> find(String runId, int number, boolean masked) {
-        return jdbc.sql("select title, markdown from bug_report where root_id = ? and no = ? and masked = ?")
-                .params(runId, number, masked)
-                .query((row, index) -> new BugReportText(
-                        row.getString("title"), row.getString("markdown"), logs(runId, number, masked)))
-                .optional();
+        String sql = "select title, markdown from bug_report where root_id = ? and no = ? and masked = ?";
+        return database.sql(sql, runId, number, masked)
+                .optional((row, index) -> new BugReportText(
+                        row.getString("title"), row.getString("markdown"), logs(runId, number, masked)));
     }
 
     private Map<String, String> logs(String runId, int number, boolean masked) {
-        Map<String, String> logs = new TreeMap<>();
-        jdbc.sql("select path, text from bug_report_log where root_id = ? and no = ? and masked = ?")
-                .params(runId, number, masked)
-                .query(row -> {
-                    logs.put(row.getString("path"), row.getString("text"));
-                });
-        return logs;
+        String sql = "select path, text from bug_report_log where root_id = ? and no = ? and masked = ?";
+        return new TreeMap<>(database.sql(sql, runId, number, masked).toMap(String.class, String.class));
     }
 }

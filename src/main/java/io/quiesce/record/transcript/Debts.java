@@ -1,5 +1,6 @@
 package io.quiesce.record.transcript;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.DebtKind;
 import java.util.ArrayList;
@@ -16,11 +17,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Debts {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
 
     Debts(JdbcClient jdbc, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
 
@@ -35,24 +36,27 @@ public final class Debts {
                 .collect(Collectors.joining("\n"));
         transcript.write(() -> {
             clear(runId, debt.kind());
-            jdbc.sql("insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)")
-                    .params(runId, debt.kind().name(), debt.number(), things)
-                    .update();
+            database.update(
+                    "insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)",
+                    runId,
+                    debt.kind(),
+                    debt.number(),
+                    things);
         });
     }
 
     private void clear(String runId, DebtKind kind) {
         String sql = "delete from debt where root_id = ? and kind = ?";
-        transcript.write(() -> jdbc.sql(sql).params(runId, kind.name()).update());
+        transcript.write(() -> database.update(sql, runId, kind));
     }
 
     /** Maps each run's id to its outstanding items, ordered by kind. Runs without any have no entry. */
     public Map<String, List<Debt>> of(Collection<String> runIds) {
         Map<String, List<Debt>> debts = new HashMap<>();
         if (!runIds.isEmpty()) {
-            jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
+            database.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
                     .param("ids", runIds)
-                    .query(row -> {
+                    .forEachRow(row -> {
                         String names = row.getString("things");
                         List<String> things = names.isEmpty() ? List.of() : List.of(names.split("\n", -1));
                         Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);

@@ -1,6 +1,7 @@
 package io.quiesce.record.transcript;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.decisions.Answer;
@@ -15,9 +16,7 @@ import io.quiesce.record.transcript.decisions.ReleasedDecisions.StoredRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,7 +62,7 @@ public final class Decisions {
         jdbc.sql(sql)
                 .params(task.runId(), task.instanceId(), task.id())
                 .params(task.question().idAt(task.element()), task.question().value())
-                .params(answer.person(), Instant.now(clock).atOffset(ZoneOffset.UTC), answer.choice())
+                .params(answer.person(), SqlTimes.toParameter(clock.instant()), answer.choice())
                 .params(Transcript.cut(answer.comment()), answer.shown(), scope.step())
                 .params(Json.write(new TreeSet<>(scope.objects())), Json.write(new TreeSet<>(scope.unclear())))
                 .param(answer.forceRequest().orElse(null))

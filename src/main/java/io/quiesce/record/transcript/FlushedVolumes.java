@@ -1,8 +1,8 @@
 package io.quiesce.record.transcript;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class FlushedVolumes {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
 
     public FlushedVolumes(JdbcClient jdbc, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
 
@@ -24,9 +24,11 @@ public final class FlushedVolumes {
     public void remember(Target node, Collection<String> volumes) {
         transcript.write(() -> volumes.forEach(volume -> {
             delete(node.cluster(), volume);
-            jdbc.sql("insert into flushed_volume (cluster, volume, node) values (?, ?, ?)")
-                    .params(node.cluster(), volume, node.node())
-                    .update();
+            database.update(
+                    "insert into flushed_volume (cluster, volume, node) values (?, ?, ?)",
+                    node.cluster(),
+                    volume,
+                    node.node());
         }));
     }
 
@@ -46,16 +48,10 @@ public final class FlushedVolumes {
                 select f.volume, f.node from flushed_volume f
                 join seen_node s on s.cluster = f.cluster and s.node = f.node
                 where f.cluster = ? and s.shut_down""";
-        Map<String, String> owners = new HashMap<>();
-        jdbc.sql(sql).param(cluster).query(row -> {
-            owners.put(row.getString(1), row.getString(2));
-        });
-        return owners;
+        return database.sql(sql, cluster).toMap(String.class, String.class);
     }
 
     private void delete(String cluster, String volume) {
-        jdbc.sql("delete from flushed_volume where cluster = ? and volume = ?")
-                .params(cluster, volume)
-                .update();
+        database.update("delete from flushed_volume where cluster = ? and volume = ?", cluster, volume);
     }
 }

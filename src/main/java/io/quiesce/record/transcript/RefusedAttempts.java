@@ -1,13 +1,13 @@
 package io.quiesce.record.transcript;
 
 import io.quiesce.core.basics.Starter;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,7 +22,7 @@ public final class RefusedAttempts {
 
     private static final Duration RECENT = Duration.ofDays(1);
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
     private final TransactionTemplate atOnce;
     private final Clock clock;
@@ -34,7 +34,7 @@ public final class RefusedAttempts {
             PlatformTransactionManager transactions,
             Clock clock,
             AuditLog audit) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
         this.atOnce = new TransactionTemplate(transactions);
         this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -80,13 +80,13 @@ public final class RefusedAttempts {
     private void insert(String person, String why) {
         if (Starter.isAutomatic(person)) {
             // a timer repeats its attempt without end
-            jdbc.sql("delete from refused_attempt where person = ? and text = ?")
-                    .params(person, Transcript.cut(why))
-                    .update();
+            database.update("delete from refused_attempt where person = ? and text = ?", person, Transcript.cut(why));
         }
-        jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")
-                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), person, Transcript.cut(why))
-                .update();
+        database.update(
+                "insert into refused_attempt (refused_at, person, text) values (?, ?, ?)",
+                Instant.now(clock),
+                person,
+                Transcript.cut(why));
     }
 
     /** Returns the timer starts that were refused in the last 24 hours, the newest first. */
@@ -95,15 +95,13 @@ public final class RefusedAttempts {
                 """
                 select refused_at as at, person, text from refused_attempt
                 where person = ? and refused_at > ? order by no desc limit 100""";
-        return jdbc.sql(sql)
-                .params(Starter.TIMER, Instant.now(clock).minus(RECENT).atOffset(ZoneOffset.UTC))
-                .query(RefusedAttempt.class)
-                .list();
+        return database.sql(sql, Starter.TIMER, Instant.now(clock).minus(RECENT))
+                .list(RefusedAttempt.class);
     }
 
     /** Returns the latest attempts that belong to no run, the newest first. */
     public List<RefusedAttempt> latest(int atMost) {
         String sql = "select refused_at as at, person, text from refused_attempt order by no desc limit %s";
-        return jdbc.sql(sql.formatted(atMost)).query(RefusedAttempt.class).list();
+        return database.sql(sql.formatted(atMost)).list(RefusedAttempt.class);
     }
 }

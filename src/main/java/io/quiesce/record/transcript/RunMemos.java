@@ -1,8 +1,8 @@
 package io.quiesce.record.transcript;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -16,13 +16,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class RunMemos {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Transcript transcript;
 
     RunMemos(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
         this.transaction = new TransactionTemplate(transactions);
         this.clock = clock;
@@ -31,7 +31,7 @@ public final class RunMemos {
     /** Returns the run's memo; empty if none has been written. */
     public Optional<String> of(MemoKind kind, String runId) {
         String sql = "select body from %s where root_id = ?".formatted(kind.table);
-        return jdbc.sql(sql).param(runId).query(String.class).optional();
+        return database.sql(sql, runId).optional(String.class);
     }
 
     /**
@@ -52,31 +52,32 @@ public final class RunMemos {
     private void changeUnderLock(
             MemoKind kind, String runId, String cluster, String initial, UnaryOperator<String> change) {
         String sql = "select body from %s where root_id = ? for update".formatted(kind.table);
-        Optional<String> body = jdbc.sql(sql).param(runId).query(String.class).optional();
+        Optional<String> body = database.sql(sql, runId).optional(String.class);
         if (body.isPresent()) {
-            jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
-                    .params(change.apply(body.get()), runId)
-                    .update();
+            database.update(
+                    "update %s set body = ? where root_id = ?".formatted(kind.table), change.apply(body.get()), runId);
         } else {
-            jdbc.sql("insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table))
-                    .params(runId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
-                    .update();
+            database.update(
+                    "insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table),
+                    runId,
+                    cluster,
+                    Instant.now(clock),
+                    change.apply(initial));
         }
     }
 
     /** Dates a run's memos to now. After a delayed start, they must rank above those of runs that ran meanwhile. */
     public void renew(String runId) {
         for (MemoKind kind : MemoKind.values()) {
-            jdbc.sql("update %s set made_at = ? where root_id = ?".formatted(kind.table))
-                    .params(Instant.now(clock).atOffset(ZoneOffset.UTC), runId)
-                    .update();
+            database.update(
+                    "update %s set made_at = ? where root_id = ?".formatted(kind.table), Instant.now(clock), runId);
         }
     }
 
     /** Deletes a run's memo, if it has one. */
     public void forget(MemoKind kind, String runId) {
         String sql = "delete from %s where root_id = ?".formatted(kind.table);
-        transcript.write(() -> jdbc.sql(sql).param(runId).update());
+        transcript.write(() -> database.update(sql, runId));
     }
 
     /** A run's memo, and when it was first written. */
@@ -85,18 +86,18 @@ public final class RunMemos {
     /** Returns the clusters that have memos of this kind. */
     public List<String> clusters(MemoKind kind) {
         String sql = "select distinct cluster from %s order by cluster".formatted(kind.table);
-        return jdbc.sql(sql).query(String.class).list();
+        return database.sql(sql).list(String.class);
     }
 
     /** Returns the latest memos of a cluster, the newest first. Read-only runs leave nothing for later runs. */
     public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
         String sql =
                 """
-                select root_id as runId, made_at as madeAt, body from %s
+                select root_id as run_id, made_at, body from %s
                 where cluster = ? and root_id not in (select root_id from read_only_run)
                 and root_id not in (select root_id from waiting_run where not has_lock)
                 order by made_at desc fetch first %s rows only"""
                         .formatted(kind.table, atMost);
-        return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();
+        return database.sql(sql, cluster).list(DatedMemo.class);
     }
 }

@@ -2,8 +2,10 @@ package io.quiesce.record.transcript;
 
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Script;
+import io.quiesce.core.database.SqlClient;
 import java.nio.charset.StandardCharsets;
-import java.time.OffsetDateTime;
+import java.time.Duration;
+import java.time.Instant;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -11,11 +13,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Stores the text of a script once, however often it runs. Commands refer to it by its digest. Thread-safe. */
 final class ScriptTexts {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate atOnce;
 
     ScriptTexts(JdbcClient jdbc, TransactionTemplate atOnce) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.atOnce = atOnce;
     }
 
@@ -23,16 +25,19 @@ final class ScriptTexts {
      * Commits the text unless it is stored, and returns its digest. A recent {@code used_at} protects the text from the
      * clean-up until the command that refers to it is stored.
      */
-    synchronized String keep(Script script, OffsetDateTime now) {
+    synchronized String keep(Script script, Instant now) {
         String text = script.listing();
         String sha256 = Sha256.of(text);
         try {
             atOnce.executeWithoutResult(status -> {
                 // once an hour is enough, and spares a write for each command
-                if (!isUsedSince(sha256, now.minusHours(1)) && !markUsed(sha256, now)) {
-                    jdbc.sql("insert into script_text (sha256, bytes, text, used_at) values (?, ?, ?, ?)")
-                            .params(sha256, text.getBytes(StandardCharsets.UTF_8).length, text, now)
-                            .update();
+                if (!isUsedSince(sha256, now.minus(Duration.ofHours(1))) && !markUsed(sha256, now)) {
+                    database.update(
+                            "insert into script_text (sha256, bytes, text, used_at) values (?, ?, ?, ?)",
+                            sha256,
+                            text.getBytes(StandardCharsets.UTF_8).length,
+                            text,
+                            now);
                 }
             });
         } catch (DuplicateKeyException stored) {
@@ -41,13 +46,13 @@ final class ScriptTexts {
         return sha256;
     }
 
-    private boolean isUsedSince(String sha256, OffsetDateTime since) {
+    private boolean isUsedSince(String sha256, Instant since) {
         String sql = "select count(*) from script_text where sha256 = ? and used_at > ?";
-        return jdbc.sql(sql).params(sha256, since).query(Long.class).single() > 0;
+        return database.sql(sql, sha256, since).single(Long.class) > 0;
     }
 
-    private boolean markUsed(String sha256, OffsetDateTime now) {
+    private boolean markUsed(String sha256, Instant now) {
         String sql = "update script_text set used_at = ? where sha256 = ?";
-        return jdbc.sql(sql).params(now, sha256).update() > 0;
+        return database.update(sql, now, sha256) > 0;
     }
 }

@@ -6,11 +6,10 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.PresenceListener;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,12 +37,12 @@ public final class SeenNodes implements PresenceListener {
             update seen_node set presence = ?, seen_at = ?, shut_down = (shut_down and ?)
             where cluster = ? and node = ?""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Clock clock;
     private final Map<Target, Instant> answered = new ConcurrentHashMap<>();
 
     SeenNodes(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         // the column would round a finer time up, into the future
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
     }
@@ -52,12 +51,8 @@ public final class SeenNodes implements PresenceListener {
     public record LastSighting(Target target, NodePresence presence, Instant at) {}
 
     public List<LastSighting> all() {
-        return jdbc.sql("select cluster, node, presence, seen_at from seen_node order by cluster, node")
-                .query((row, index) -> new LastSighting(
-                        new Target(row.getString(1), row.getString(2)),
-                        NodePresence.valueOf(row.getString(3)),
-                        row.getObject(4, OffsetDateTime.class).toInstant()))
-                .list();
+        return database.sql("select cluster, node, presence, seen_at as at from seen_node order by cluster, node")
+                .list(LastSighting.class);
     }
 
     /** Ignores database failures. Steps also probe before they rely on a sighting, so a lost one must not fail them. */
@@ -77,17 +72,14 @@ public final class SeenNodes implements PresenceListener {
     @Override
     public void wasShutDown(Target target) {
         tryToWrite(() -> Stream.of("delete from flushed_volume", "update seen_node set shut_down = true")
-                .forEach(change -> jdbc.sql(change + " where cluster = ? and node = ?")
-                        .params(target.cluster(), target.node())
-                        .update()));
+                .forEach(change ->
+                        database.update(change + " where cluster = ? and node = ?", target.cluster(), target.node())));
     }
 
     /** Returns the nodes that a run has shut down, and that have not been seen up since. */
     public Set<String> shutDown(String cluster) {
-        return Set.copyOf(jdbc.sql("select node from seen_node where cluster = ? and shut_down")
-                .param(cluster)
-                .query((row, index) -> row.getString(1))
-                .list());
+        return Set.copyOf(database.sql("select node from seen_node where cluster = ? and shut_down", cluster)
+                .list(String.class));
     }
 
     private void keep(Target target, NodePresence presence) {
@@ -99,9 +91,12 @@ public final class SeenNodes implements PresenceListener {
         }
         if (change(UPDATE, target, presence, now) == 0) {
             try {
-                jdbc.sql("insert into seen_node (cluster, node, presence, seen_at) values (?, ?, ?, ?)")
-                        .params(target.cluster(), target.node(), presence.name(), now.atOffset(ZoneOffset.UTC))
-                        .update();
+                database.update(
+                        "insert into seen_node (cluster, node, presence, seen_at) values (?, ?, ?, ?)",
+                        target.cluster(),
+                        target.node(),
+                        presence,
+                        now);
             } catch (DuplicateKeyException newer) {
                 log.debug("another engine has seen {} since", target);
             }
@@ -109,10 +104,7 @@ public final class SeenNodes implements PresenceListener {
     }
 
     private int change(String update, Target target, NodePresence presence, Instant now) {
-        OffsetDateTime at = now.atOffset(ZoneOffset.UTC);
-        return jdbc.sql(update)
-                .params(presence.name(), at, presence != NodePresence.UP, target.cluster(), target.node())
-                .update();
+        return database.update(update, presence, now, presence != NodePresence.UP, target.cluster(), target.node());
     }
 
     /** Wraps a runner so that each command's result updates the state of its node. */

@@ -1,9 +1,10 @@
 package io.quiesce.record.transcript;
 
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,10 +36,10 @@ public final class SentCommands {
             c.work_id = (
                 select w.work_id from command w where w.root_id = :root and w.step = :step order by w.no desc limit 1)""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     SentCommands(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -70,23 +71,21 @@ public final class SentCommands {
                 """
                 select no from command where root_id = :root and node in (:nodes) and kind in ('act', 'long_act')
                 and (outcome is null or outcome <> 'not started') limit 1""";
-        return jdbc.sql(sql)
+        return database.sql(sql)
                 .param("root", runId)
                 .param("nodes", List.copyOf(nodes))
-                .query(Long.class)
-                .optional()
+                .optional(Long.class)
                 .isPresent();
     }
 
     private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int atMost) {
         return nodes.isEmpty()
                 ? List.of()
-                : jdbc.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
+                : database.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
                         .param("root", runId)
                         .param("step", step)
                         .param("nodes", List.copyOf(nodes))
-                        .query(SentCommands::command)
-                        .list();
+                        .list(SentCommands::command);
     }
 
     private static Sent command(ResultSet row, int index) throws SQLException {
@@ -96,7 +95,7 @@ public final class SentCommands {
                 .collect(Collectors.joining("\n"));
         return new Sent(
                 row.getLong("no"),
-                row.getObject("sent_at", OffsetDateTime.class).toInstant(),
+                SqlTimes.read(row, "sent_at"),
                 row.getString("node"),
                 row.getString("line"),
                 ending(row),

@@ -9,6 +9,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.decisions.Answer;
@@ -18,12 +19,8 @@ import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.record.transcript.decisions.RecordedDecision;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +36,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -88,6 +84,7 @@ public final class Transcript {
     private static final int MAX_TEXT = 4000;
 
     private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate atOnce;
     private final Clock clock;
     private final RunWords words;
@@ -98,6 +95,7 @@ public final class Transcript {
 
     public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.atOnce = new TransactionTemplate(transactions);
         this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.clock = clock;
@@ -173,26 +171,29 @@ public final class Transcript {
     private long insertLine(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, @Nullable String script) {
         String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
-        GeneratedKeyHolder key = new GeneratedKeyHolder();
         String sql =
                 """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
                     input, kept, sent_at, stop_prefix, script_sha256, sentence, by_user)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
-        jdbc.sql(sql)
-                .params(command.id(), origin.runId(), origin.workId(), origin.step(), origin.person())
-                .params(target.cluster(), target.node(), kind, command.line(), command.input())
-                .params(command.kind() == Command.Kind.ACT, now())
-                .param(stopPrefix)
-                .param(script)
-                .param(command.script().map(call -> call.script().sentence()).orElse(null))
-                .param(command.byUser())
-                .update(key, "no");
-        Number number = key.getKey();
-        if (number == null) {
-            throw new IllegalStateException("the database gave no number to the transcript line of " + command.id());
-        }
-        return number.longValue();
+        return database.insertNumbered(
+                sql,
+                command.id(),
+                origin.runId(),
+                origin.workId(),
+                origin.step(),
+                origin.person(),
+                target.cluster(),
+                target.node(),
+                kind,
+                command.line(),
+                command.input(),
+                command.kind() == Command.Kind.ACT,
+                now(),
+                stopPrefix,
+                script,
+                command.script().map(call -> call.script().sentence()).orElse(null),
+                command.byUser());
     }
 
     /** A command line that a step has sent, and the id of its task. */
@@ -204,7 +205,7 @@ public final class Transcript {
                 """
                 select distinct step as task, line from command
                 where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
-        return jdbc.sql(sql).param(runId).query(ActLine.class).set();
+        return database.sql(sql, runId).set(ActLine.class);
     }
 
     /** A job whose directory may still exist on a node. */
@@ -214,11 +215,11 @@ public final class Transcript {
     List<ActOnNode> acts(String runId, String workId) {
         String sql =
                 """
-                select distinct cluster, node, command_id from command c
+                select distinct cluster, node, command_id as id from command c
                 where root_id = ? and work_id = ? and kind = 'act'
                   and (outcome is null or outcome <> 'not started') and %s"""
                         .formatted(NOT_HELD);
-        return jdbc.sql(sql).params(runId, workId).query(Transcript::act).list();
+        return database.sql(sql, runId, workId).list(ActOnNode.class);
     }
 
     /**
@@ -226,7 +227,7 @@ public final class Transcript {
      * step, only jobs that exited are included. The run's clean-up handles the others.
      */
     public List<ActOnNode> forgettableActs(Instant over) {
-        return forgettableActs("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
+        return forgettableActs("w.ended_at <= ?", over);
     }
 
     /** Like {@link #forgettableActs(Instant)}, but for one run and regardless of when its steps ended. */
@@ -237,24 +238,24 @@ public final class Transcript {
     private List<ActOnNode> forgettableActs(String condition, Object value) {
         String sql =
                 """
-                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
                 where c.kept = true and %s and %s
                   and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
                     or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED'
                      or exists (select 1 from open_change ended where ended.name = c.command_id))"""
                         .formatted(condition, NOT_HELD);
-        return jdbc.sql(sql).param(value).query(Transcript::act).list();
+        return database.sql(sql, value).list(ActOnNode.class);
     }
 
     /** Returns the jobs of a run's cancelled steps whose end is unknown. They may still be running. */
     List<ActOnNode> overtakenActs(String runId) {
         String sql =
                 """
-                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
                 where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s and %s
                 order by c.cluster, c.node, c.command_id"""
                         .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
-        return jdbc.sql(sql).param(runId).query(Transcript::act).list();
+        return database.sql(sql, runId).list(ActOnNode.class);
     }
 
     /** Records that the directories of these jobs have been removed from their nodes. */
@@ -262,14 +263,14 @@ public final class Transcript {
         if (!ids.isEmpty()) {
             String sql = "update command set kept = false where kept = true and command_id in (:ids)";
             atOnce.executeWithoutResult(
-                    status -> jdbc.sql(sql).param("ids", ids).update());
+                    status -> database.sql(sql).param("ids", ids).update());
         }
     }
 
     /** Records that all job directories of this run have been removed from a node. */
     void markRemoved(String runId, Target target) {
         String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
-        atOnce.executeWithoutResult(status -> update(sql, runId, target.cluster(), target.node()));
+        atOnce.executeWithoutResult(status -> database.update(sql, runId, target.cluster(), target.node()));
     }
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
@@ -298,7 +299,7 @@ public final class Transcript {
     private void endUnknown(long number, String outcome, boolean isCancelled, String detail) {
         end(number, outcome, null, detail);
         if (isCancelled) {
-            update("update command set cancelled = true where no = ?", number);
+            database.update("update command set cancelled = true where no = ?", number);
         }
     }
 
@@ -310,7 +311,7 @@ public final class Transcript {
 
     private void end(long number, String outcome, @Nullable Integer code, String detail) {
         String sql = "update command set ended_at = ?, outcome = ?, exit_code = ?, detail = ? where no = ?";
-        update(sql, now(), outcome, code, cut(detail), number);
+        database.update(sql, now(), outcome, code, cut(detail), number);
     }
 
     /** Adds a measurement to a drain of a run. */
@@ -319,10 +320,16 @@ public final class Transcript {
                 """
                 insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
                 values (?, ?, ?, ?, ?, ?, ?, ?)""";
-        atOnce.executeWithoutResult(status -> write(() -> jdbc.sql(sql)
-                .params(runId, drain, sample.at().atOffset(ZoneOffset.UTC))
-                .params(sample.left(), sample.total(), sample.unit(), sample.rest(), sample.sentence())
-                .update()));
+        atOnce.executeWithoutResult(status -> write(() -> database.update(
+                sql,
+                runId,
+                drain,
+                sample.at(),
+                sample.left(),
+                sample.total(),
+                sample.unit(),
+                sample.rest(),
+                sample.sentence())));
     }
 
     /** Replaces a list in the process instance of this piece of work; see {@link ObjectLists}. */
@@ -335,18 +342,9 @@ public final class Transcript {
     public List<Sample> samples(String runId, String drain) {
         String sql =
                 """
-                select taken_at, remaining, total, unit, rest, sentence from sample
+                select taken_at as at, remaining as "left", total, unit, rest, sentence from sample
                 where root_id = ? and drain = ? order by no""";
-        return jdbc.sql(sql)
-                .params(runId, drain)
-                .query((row, index) -> new Sample(
-                        row.getObject("taken_at", OffsetDateTime.class).toInstant(),
-                        row.getLong("remaining"),
-                        row.getLong("total"),
-                        row.getString("unit"),
-                        row.getString("rest"),
-                        row.getString("sentence")))
-                .list();
+        return database.sql(sql, runId, drain).list(Sample.class);
     }
 
     /** Records a decision that covers no objects, such as an abort, in the caller's transaction. */
@@ -372,13 +370,13 @@ public final class Transcript {
                 select decided_at as at, task, person, choice, comment_text as comment from decision
                 where root_id = ? order by no desc limit %s"""
                         .formatted(atMost);
-        return jdbc.sql(sql).param(runId).query(RecordedDecision.class).list();
+        return database.sql(sql, runId).list(RecordedDecision.class);
     }
 
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
     public void recordFlow(String runId, String instanceId, String runbook, String flow) {
         String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";
-        update(sql, runId, instanceId, runbook, flow, now());
+        database.update(sql, runId, instanceId, runbook, flow, now());
     }
 
     /** An irreversible request that a run has sent to a node. */
@@ -388,26 +386,27 @@ public final class Transcript {
     public void passesPointOfNoReturn(String runId, String node) {
         write(() -> {
             clearPointOfNoReturn(runId);
-            update("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", runId, node, now());
+            database.update(
+                    "insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", runId, node, now());
         });
     }
 
     /** Clears the point of no return, because the node did not accept the request. */
     public void clearPointOfNoReturn(String runId) {
-        write(() -> update("delete from point_of_no_return where root_id = ?", runId));
+        write(() -> database.update("delete from point_of_no_return where root_id = ?", runId));
     }
 
     /** Returns empty if the run has sent no irreversible request. */
     public Optional<PointOfNoReturn> pointOfNoReturn(String runId) {
         String sql = "select node, since from point_of_no_return where root_id = ?";
-        return jdbc.sql(sql).param(runId).query(PointOfNoReturn.class).optional();
+        return database.sql(sql, runId).optional(PointOfNoReturn.class);
     }
 
     /** Adds a sentence to a run, in the caller's transaction if there is one. */
     public void note(String runId, String text) {
         String masked = SecretMask.KNOWN.hide(text);
         write(() -> {
-            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(masked));
+            database.update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(masked));
             words.keep(runId, Words.withNumbers(masked));
         });
     }
@@ -427,23 +426,18 @@ public final class Transcript {
     /** Returns the nodes that have accepted a power-off request of this piece of work. */
     public Set<String> acceptedPowerOffs(String workId) {
         String sql = "select node from command where work_id = ? and kind = 'last_act' and exit_code = 0";
-        return jdbc.sql(sql).param(workId).query(String.class).set();
+        return database.sql(sql, workId).set(String.class);
     }
 
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> powerOffRequests(String runId) {
-        Map<String, Instant> asked = new TreeMap<>();
         String sql =
                 """
                 select node, max(sent_at) as latest from command
                 where root_id = ? and kind = 'last_act'
                   and (outcome is null or outcome <> 'not started')
                   and (exit_code is null or exit_code = 0) group by node""";
-        jdbc.sql(sql).param(runId).query(row -> {
-            OffsetDateTime latest = row.getObject("latest", OffsetDateTime.class);
-            asked.put(row.getString("node"), latest.toInstant());
-        });
-        return asked;
+        return new TreeMap<>(database.sql(sql, runId).toMap(String.class, Instant.class));
     }
 
     /**
@@ -457,17 +451,13 @@ public final class Transcript {
                 select max(first) from (
                     select min(sent_at) as first from command
                     where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""";
-        return jdbc.sql(sql)
-                .params(runId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
-                .query((row, index) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant))
-                .single();
+        return database.sql(sql, runId, step, since).optional(Instant.class);
     }
 
     /** The nodes to which a run has sent anything, each once. */
     public List<Target> targets(String runId) {
         String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";
-        return jdbc.sql(sql).params(runId).query(Target.class).list();
+        return database.sql(sql, runId).list(Target.class);
     }
 
     /**
@@ -475,7 +465,7 @@ public final class Transcript {
      * reported zero processes.
      */
     public Set<Target> nodesWithOpenActs(String runId) {
-        return Set.copyOf(jdbc.sql(
+        return Set.copyOf(database.sql(
                         """
                         select distinct cluster, node from command c
                         where root_id = :root and kind = 'act' and %s
@@ -488,20 +478,11 @@ public final class Transcript {
                 .param("root", runId)
                 .param("allOfRun", Origin.runPrefix(runId))
                 .param("none", NOTHING_LEFT + "\n")
-                .query(Target.class)
-                .list());
+                .list(Target.class));
     }
 
-    private void update(String sql, @Nullable Object... values) {
-        jdbc.sql(sql).params(values).update();
-    }
-
-    private static ActOnNode act(ResultSet row, int index) throws SQLException {
-        return new ActOnNode(new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id"));
-    }
-
-    private OffsetDateTime now() {
-        return Instant.now(clock).atOffset(ZoneOffset.UTC);
+    private Instant now() {
+        return Instant.now(clock);
     }
 
     static String cut(String text) {
@@ -516,10 +497,9 @@ public final class Transcript {
 
     /** Whether the run has sent this very change before, under the same full id. */
     public boolean hasSent(String runId, Target target, Command change) {
-        return jdbc.sql("select count(*) from command where command_id = ? and root_id = ? and node = ? and line = ?")
-                        .params(change.id(), runId, target.node(), change.line())
-                        .query(Long.class)
-                        .single()
+        String sql = "select count(*) from command where command_id = ? and root_id = ? and node = ? and line = ?";
+        return database.sql(sql, change.id(), runId, target.node(), change.line())
+                        .single(Long.class)
                 > 0;
     }
 }

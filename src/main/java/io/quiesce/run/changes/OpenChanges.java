@@ -1,6 +1,8 @@
 package io.quiesce.run.changes;
 
 import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
@@ -14,8 +16,6 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,13 +51,18 @@ public final class OpenChanges implements NeededRuns {
                 not exists (select 1 from lease l where l.root_id = open_change.root_id and l.state <> 'unknown')
                 and not exists (select 1 from command c where c.root_id = open_change.root_id and c.sent_at > :since)))""";
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at from
+                open_change\s""";
+
+    private final SqlClient database;
     private final Transcript transcript;
     private final Clock clock;
     private final Inventory inventory;
 
     public OpenChanges(JdbcClient jdbc, Transcript transcript, Clock clock, Inventory inventory) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
         // the column would round a finer time up
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
@@ -80,18 +85,26 @@ public final class OpenChanges implements NeededRuns {
         OpenChange change = entry.change();
         Remedy remedy = change.remedy();
         String remedyNode = remedy == null ? null : remedy.node();
-        jdbc.sql("delete from open_change where root_id = ? and node = ? and kind = ? and name = ?")
-                .params(entry.runId(), change.node(), change.kind(), key(change.name()))
-                .update();
-        jdbc.sql(
-                        """
+        database.update(
+                "delete from open_change where root_id = ? and node = ? and kind = ? and name = ?",
+                entry.runId(),
+                change.node(),
+                change.kind(),
+                key(change.name()));
+        database.update(
+                """
                 insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
-                .params(entry.runId(), cluster, change.node(), change.kind(), key(change.name()))
-                .params(storable(change.phrase()), storable(change.detail()))
-                .params(remedy == null ? "" : remedy.runbook(), remedyNode == null ? "" : remedyNode)
-                .param(entry.since().atOffset(ZoneOffset.UTC))
-                .update();
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+                entry.runId(),
+                cluster,
+                change.node(),
+                change.kind(),
+                key(change.name()),
+                storable(change.phrase()),
+                storable(change.detail()),
+                remedy == null ? "" : remedy.runbook(),
+                remedyNode == null ? "" : remedyNode,
+                entry.since());
     }
 
     /** Closes the entry, of whichever run, because this step has seen it undone. Does nothing if it is not open. */
@@ -114,25 +127,22 @@ public final class OpenChanges implements NeededRuns {
     }
 
     private int closeRows(StepContext context, String node, String kind, String name) {
-        return jdbc.sql(CLOSE)
-                .param("now", OffsetDateTime.now(clock))
+        return database.sql(CLOSE)
+                .param("now", clock.instant())
                 .param("cluster", context.lease().cluster())
                 .param("node", node)
                 .param("kind", kind)
                 .param("name", key(name))
                 .param("run", context.runId())
-                .param("since", context.since().atOffset(ZoneOffset.UTC))
+                .param("since", context.since())
                 .update();
     }
 
     /** Returns the newest entry of this change, even if it is closed. */
     public Optional<Entry> last(String cluster, String node, String kind, String name) {
         String sql =
-                "select * from open_change where cluster = ? and node = ? and kind = ? and name = ? order by opened_at desc limit 1";
-        return jdbc.sql(sql)
-                .params(cluster, node, kind, key(name))
-                .query(OpenChanges::read)
-                .optional();
+                SELECT + "where cluster = ? and node = ? and kind = ? and name = ? order by opened_at desc limit 1";
+        return database.sql(sql, cluster, node, kind, key(name)).optional(OpenChanges::read);
     }
 
     /** Closes each open change of the step's cluster that the step has seen undone. */
@@ -167,17 +177,15 @@ public final class OpenChanges implements NeededRuns {
     }
 
     private List<Entry> entries(String cluster, boolean inInventory) {
-        String sql =
-                "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
-        return listed(
-                cluster, jdbc.sql(sql).param(cluster).query(OpenChanges::read).list(), inInventory);
+        String sql = SELECT + "where cluster = ? and closed_at is null order by opened_at desc, node, name";
+        return listed(cluster, database.sql(sql, cluster).list(OpenChanges::read), inInventory);
     }
 
     /** Returns the {@link #entries} of all clusters with one query. */
     public Map<String, List<Entry>> findAll() {
         Map<String, List<Entry>> byCluster = new HashMap<>();
-        jdbc.sql("select * from open_change where closed_at is null order by opened_at desc, node, name")
-                .query(row -> {
+        database.sql(SELECT + "where closed_at is null order by opened_at desc, node, name")
+                .forEachRow(row -> {
                     byCluster
                             .computeIfAbsent(row.getString("cluster"), any -> new ArrayList<>())
                             .add(read(row, 0));
@@ -210,18 +218,16 @@ public final class OpenChanges implements NeededRuns {
 
     /** Returns the changes that are open, or have been at any moment since this time. */
     public List<OpenChange> openSince(String cluster, Instant time) {
-        return jdbc.sql("select * from open_change where cluster = ? and (closed_at is null or closed_at >= ?)")
-                .params(cluster, time.truncatedTo(ChronoUnit.MILLIS).atOffset(ZoneOffset.UTC))
-                .query((row, index) -> read(row, index).change())
-                .list();
+        String sql = SELECT + "where cluster = ? and (closed_at is null or closed_at >= ?)";
+        return database.sql(sql, cluster, time.truncatedTo(ChronoUnit.MILLIS))
+                .list((row, index) -> read(row, index).change());
     }
 
     /** A run with an open change is never removed. */
     @Override
     public Set<String> now() {
-        return Set.copyOf(jdbc.sql("select root_id from open_change where closed_at is null")
-                .query((row, index) -> row.getString(1))
-                .list());
+        return Set.copyOf(database.sql("select root_id from open_change where closed_at is null")
+                .list(String.class));
     }
 
     /** A name may come from a host, and be of any length. */
@@ -244,7 +250,7 @@ public final class OpenChanges implements NeededRuns {
                 row.getString("phrase"),
                 row.getString("detail"),
                 runbook.isEmpty() ? null : new Remedy(runbook, node.isEmpty() ? null : node));
-        Instant since = row.getObject("opened_at", OffsetDateTime.class).toInstant();
+        Instant since = SqlTimes.read(row, "opened_at");
         return new Entry(change, row.getString("root_id"), since);
     }
 }

@@ -9,10 +9,12 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlClient.BoundStatement;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,11 +32,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class HeldActs {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
 
     public HeldActs(JdbcClient jdbc, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
 
@@ -78,10 +80,11 @@ public final class HeldActs {
         if (arrival instanceof Exited answer
                 && answer.code() == 1
                 && answer.err().text().isBlank()) {
-            transcript.write(
-                    () -> jdbc.sql("update command set held = false where root_id = ? and node = ? and command_id = ?")
-                            .params(context.runId(), target.node(), copy.id())
-                            .update());
+            transcript.write(() -> database.update(
+                    "update command set held = false where root_id = ? and node = ? and command_id = ?",
+                    context.runId(),
+                    target.node(),
+                    copy.id()));
             return Optional.empty();
         }
         return Optional.of(new ConnectionLost(Reading.endingText(arrival), Output.EMPTY, Output.EMPTY));
@@ -100,7 +103,7 @@ public final class HeldActs {
     }
 
     /** A change that was sent, and is not known to have ended. */
-    public record Unended(String node, String id, String line, OffsetDateTime sentAt) {}
+    public record Unended(String node, String id, String line, Instant sentAt) {}
 
     /** Returns the changes of a run that may still run, because they were neither collected nor stopped. */
     public List<Unended> unended(String runId) {
@@ -108,7 +111,7 @@ public final class HeldActs {
                 """
                 select node, command_id as id, line, min(sent_at) as sent_at from command
                 where root_id = ? and held = true and kept = true group by node, command_id, line""";
-        return jdbc.sql(sql).param(runId).query(Unended.class).list();
+        return database.sql(sql, runId).list(Unended.class);
     }
 
     /** Whether the change is known to run no longer, with or without an exit code. */
@@ -127,12 +130,11 @@ public final class HeldActs {
                     or exists (select 1 from command o where o.command_id = c.command_id and o.work_id = :work))
                 order by c.no desc limit 1""";
         return statement(sql, context, target, job)
-                .query((row, index) -> Command.act(row.getString("command_id"), row.getString("line"), deadline))
-                .optional();
+                .optional((row, index) -> Command.act(row.getString("command_id"), row.getString("line"), deadline));
     }
 
-    private JdbcClient.StatementSpec statement(String sql, StepContext context, Target target, String job) {
-        return jdbc.sql(sql)
+    private BoundStatement statement(String sql, StepContext context, Target target, String job) {
+        return database.sql(sql)
                 .param("root", context.runId())
                 .param("work", context.workId())
                 .param("node", target.node())

@@ -8,11 +8,12 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.run.step.StepContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,12 +42,12 @@ public final class SentChanges {
             order by no""";
 
     private final HeldActs held;
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Clock clock;
 
     public SentChanges(HeldActs held, JdbcClient jdbc, Clock clock) {
         this.held = held;
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
@@ -119,10 +120,8 @@ public final class SentChanges {
                 .map(line -> new Exited(
                         Objects.requireNonNull(line.exitCode()),
                         Output.EMPTY,
-                        Output.of(jdbc.sql(sql)
-                                .param(line.number())
-                                .query(String.class)
-                                .optional()
+                        Output.of(database.sql(sql, line.number())
+                                .optional(String.class)
                                 .orElse(""))));
     }
 
@@ -154,19 +153,18 @@ public final class SentChanges {
     }
 
     private List<Recorded> recorded(StepContext context, Target target, Command change) {
-        return jdbc.sql(SENT_BY_WORK)
+        return database.sql(SENT_BY_WORK)
                 .param("root", context.runId())
                 .param("work", context.workId())
                 .param("node", target.node())
                 .param("id", "%." + change.id())
-                .query((row, index) -> new Recorded(
+                .list((row, index) -> new Recorded(
                         row.getLong("no"),
                         row.getString("command_id"),
                         row.getBoolean("own"),
-                        row.getObject("sent_at", OffsetDateTime.class).toInstant(),
+                        SqlTimes.read(row, "sent_at"),
                         List.of("exited", "timed out").contains(String.valueOf(row.getString("outcome"))),
-                        row.getObject("exit_code", Integer.class)))
-                .list();
+                        row.getObject("exit_code", Integer.class)));
     }
 
     private Duration since(Instant moment) {

@@ -2,10 +2,10 @@ package io.quiesce.run.execution;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.run.step.Failure;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,12 +26,12 @@ public final class StepFailures {
                   and later.created_at > w.ended_at)
             order by w.ended_at desc""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
-    private record FailedWork(String bean, String outcome, OffsetDateTime createdAt, OffsetDateTime endedAt) {}
+    private record FailedWork(String bean, String outcome, Instant createdAt, Instant endedAt) {}
 
     StepFailures(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -41,8 +41,7 @@ public final class StepFailures {
      * @param shown the variable {@code failure}
      */
     public Optional<DecisionScope> scopeOf(String runId, JsonNode shown) {
-        for (FailedWork work :
-                jdbc.sql(UNRESOLVED).param(runId).query(FailedWork.class).list()) {
+        for (FailedWork work : database.sql(UNRESOLVED, runId).list(FailedWork.class)) {
             Failure failure = KeptOutcome.read(work.outcome()).failure();
             if (failure != null && isShown(failure, shown)) {
                 return Optional.of(
@@ -57,14 +56,10 @@ public final class StepFailures {
 
     /** Returns the run's latest failure, unless its step has run again since. */
     public Optional<FailedStep> latest(String runId) {
-        return jdbc.sql(UNRESOLVED).param(runId).query(FailedWork.class).list().stream()
+        return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream()
                 .flatMap(work -> Stream.ofNullable(
                                 KeptOutcome.read(work.outcome()).failure())
-                        .map(failure -> new FailedStep(
-                                runId,
-                                work.createdAt().toInstant(),
-                                work.endedAt().toInstant(),
-                                failure)))
+                        .map(failure -> new FailedStep(runId, work.createdAt(), work.endedAt(), failure)))
                 .findFirst();
     }
 

@@ -2,21 +2,21 @@ package io.quiesce.run.execution;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlClient.BoundStatement;
 import io.quiesce.run.execution.engines.EngineRows;
 import io.quiesce.run.execution.engines.Presence;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,31 +32,46 @@ final class WorkRows {
     /** One round of a piece of work. */
     record WorkRound(String id, int round) {}
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select id, root_id as run_id, instance_id, activity_instance_id, runbook, step, bean, person, inputs,
+                state, round, tries, created_at, outcome from work\s""";
+
+    private static final RowMapper<WorkItem> MAPPER =
+            RecordMapper.of(WorkItem.class, Map.of("inputs", json -> Json.readMap("the inputs of a step", json)));
+
+    private final SqlClient database;
     private final Clock clock;
     private final String owner;
     private final String incarnation;
 
     WorkRows(JdbcClient jdbc, Clock clock, Presence presence) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
         this.owner = presence.name();
         this.incarnation = presence.incarnation();
     }
 
     void insert(WorkItem item) {
-        OffsetDateTime created = item.createdAt().atOffset(ZoneOffset.UTC);
+        Instant created = item.createdAt();
         String sql =
                 """
                 insert into work (id, root_id, instance_id, activity_instance_id, runbook, step, bean,
                     person, inputs, state, due_at, round, created_at)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'QUEUED', ?, 0, ?)""";
-        jdbc.sql(sql)
-                .params(item.id(), item.runId(), item.instanceId())
-                .param(item.activityInstanceId())
-                .params(item.runbook(), item.step(), item.bean(), item.person())
-                .params(Json.write(item.inputs()), created, created)
-                .update();
+        database.update(
+                sql,
+                item.id(),
+                item.runId(),
+                item.instanceId(),
+                item.activityInstanceId(),
+                item.runbook(),
+                item.step(),
+                item.bean(),
+                item.person(),
+                Json.write(item.inputs()),
+                created,
+                created);
     }
 
     /** Claims a queued row. Returns false if it is no longer queued or this engine has been replaced. */
@@ -105,7 +120,7 @@ final class WorkRows {
     /** Closes the row just before its token moves. Returns false if another thread got there first. */
     boolean close(String id) {
         String sql = "update work set state = 'CLOSED' where id = ? and state = 'ENDED'";
-        return statement(sql, id).update() == 1;
+        return database.update(sql, id) == 1;
     }
 
     /** Marks the work as stuck. Returns false if it has left the given state or another engine runs it. */
@@ -114,7 +129,7 @@ final class WorkRows {
                 """
                 update work set state = 'STUCK', problem = ?
                 where id = ? and state = ? and (state = 'ENDED' or owner = ?)""";
-        return statement(sql, cut(problem), id, from.name(), owner).update() == 1;
+        return database.update(sql, cut(problem), id, from, owner) == 1;
     }
 
     /** Also replaces zero bytes, which PostgreSQL cannot store in text. */
@@ -130,7 +145,7 @@ final class WorkRows {
                 update work set state = case when outcome is null then 'QUEUED' else 'ENDED' end,
                     problem = null, owner = null, due_at = ?, heartbeat = current_timestamp
                 where id = ? and state = 'STUCK'""";
-        return statement(sql, now(), id).update() == 1;
+        return database.update(sql, now(), id) == 1;
     }
 
     List<String> stuckOf(String runId) {
@@ -143,18 +158,18 @@ final class WorkRows {
                 """
                 update work set state = 'CANCELLED', ended_at = ?
                 where root_id = ? and activity_instance_id is null and state = 'STUCK'""";
-        return statement(sql, now(), runId).update() > 0;
+        return database.update(sql, now(), runId) > 0;
     }
 
     void cancel(String id) {
-        statement("update work set state = 'CANCELLED', ended_at = ? where id = ? and state in " + OPEN, now(), id)
-                .update();
+        String sql = "update work set state = 'CANCELLED', ended_at = ? where id = ? and state in " + OPEN;
+        database.update(sql, now(), id);
     }
 
     /** The unfinished work of a waiting step. */
     Optional<String> openOf(String activityInstanceId) {
         String sql = "select id from work where activity_instance_id = ? and state in " + OPEN;
-        return statement(sql, activityInstanceId).query(String.class).optional();
+        return database.sql(sql, activityInstanceId).optional(String.class);
     }
 
     /** Returns this bean's unfinished work that runs alongside a user task. */
@@ -169,8 +184,8 @@ final class WorkRows {
     }
 
     Optional<WorkItem> find(String id) {
-        String sql = "select * from work where id = ?";
-        return statement(sql, id).query(this::read).optional();
+        String sql = SELECT + "where id = ?";
+        return database.sql(sql, id).optional(MAPPER);
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
@@ -180,7 +195,7 @@ final class WorkRows {
                 select count(*) from work
                 where root_id = ? and bean = ? and activity_instance_id is null and state in %s"""
                         .formatted(OPEN);
-        return countsAny(statement(sql, runId, bean));
+        return countsAny(database.sql(sql, runId, bean));
     }
 
     /** Returns the runs that are active in Camunda or have unfinished work, such as the clean-up after a deletion. */
@@ -190,7 +205,7 @@ final class WorkRows {
                 select run from %s r where run in (:roots)
                 union select root_id from work where root_id in (:roots) and state in %s"""
                         .formatted(EngineViews.ACTIVE_RUNS, OPEN);
-        return jdbc.sql(sql).param("roots", runIds).query(String.class).set();
+        return database.sql(sql).param("roots", runIds).set(String.class);
     }
 
     List<String> due(int limit) {
@@ -199,15 +214,14 @@ final class WorkRows {
 
     /** Makes the queued work of a run due now, and returns it. */
     List<String> makeDue(String runId) {
-        statement("update work set due_at = ? where root_id = ? and state = 'QUEUED'", now(), runId)
-                .update();
+        database.update("update work set due_at = ? where root_id = ? and state = 'QUEUED'", now(), runId);
         return ids("select id from work where root_id = ? and state = 'QUEUED'", runId);
     }
 
     /** Whether the run has queued work that has been due for at least this long. */
     boolean isDueFor(String runId, Duration time) {
         String sql = "select count(*) from work where root_id = ? and state = 'QUEUED' and due_at <= ?";
-        return countsAny(statement(sql, runId, now().minus(time)));
+        return countsAny(database.sql(sql, runId, now().minus(time)));
     }
 
     /** Returns the work that ended at least this long ago and whose token has not moved. */
@@ -217,8 +231,7 @@ final class WorkRows {
     }
 
     void heartbeat() {
-        statement("update work set heartbeat = current_timestamp where owner = ? and state = 'RUNNING'", owner)
-                .update();
+        database.update("update work set heartbeat = current_timestamp where owner = ? and state = 'RUNNING'", owner);
     }
 
     /** Returns the ids that this engine has lost: cancelled, requeued or claimed by another engine. */
@@ -227,16 +240,12 @@ final class WorkRows {
             return List.of();
         }
         String sql = "select id from work where id in (:ids) and (state in ('CANCELLED', 'QUEUED') or owner <> :owner)";
-        return jdbc.sql(sql)
-                .param("ids", ids)
-                .param("owner", owner)
-                .query(String.class)
-                .list();
+        return database.sql(sql).param("ids", ids).param("owner", owner).list(String.class);
     }
 
     List<WorkRound> runningHere() {
         String sql = "select id, round from work where owner = ? and state = 'RUNNING'";
-        return statement(sql, owner).query(WorkRound.class).list();
+        return database.sql(sql, owner).list(WorkRound.class);
     }
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */
@@ -269,7 +278,7 @@ final class WorkRows {
                 select count(*) from work w join engine e on e.name = w.owner
                 where w.root_id = ? and w.id <> ? and w.owner <> ? and w.state in %s and e.heartbeat >= %s"""
                         .formatted(states, EngineRows.ago(silence));
-        return countsAny(statement(sql, item.runId(), item.id(), owner));
+        return countsAny(database.sql(sql, item.runId(), item.id(), owner));
     }
 
     /** Returns the cancelled work that this engine has not yet released with {@link #leave}. */
@@ -279,47 +288,24 @@ final class WorkRows {
 
     /** Records that this engine has stopped running this cancelled work. */
     void leave(String id) {
-        statement("update work set owner = null where id = ? and owner = ? and state = 'CANCELLED'", id, owner)
-                .update();
-    }
-
-    private StatementSpec statement(String sql, Object... values) {
-        return jdbc.sql(sql).params(values);
+        database.update("update work set owner = null where id = ? and owner = ? and state = 'CANCELLED'", id, owner);
     }
 
     /** Narrows the statement so that it matches no row once another engine of the same name has replaced this one. */
-    private StatementSpec unlessReplaced(String sql, Object... values) {
+    private BoundStatement unlessReplaced(String sql, Object... values) {
         String stillUs = " and exists (select 1 from engine where engine.name = ? and engine.incarnation = ?)";
-        return statement(sql + stillUs, values).param(owner).param(incarnation);
+        return database.sql(sql + stillUs, values).params(owner, incarnation);
     }
 
     private List<String> ids(String sql, Object... values) {
-        return statement(sql, values).query(String.class).list();
+        return database.sql(sql, values).list(String.class);
     }
 
-    private static boolean countsAny(StatementSpec count) {
-        return count.query(Long.class).single() > 0;
+    private static boolean countsAny(BoundStatement count) {
+        return count.single(Long.class) > 0;
     }
 
-    private WorkItem read(ResultSet row, int index) throws SQLException {
-        return new WorkItem(
-                row.getString("id"),
-                row.getString("root_id"),
-                row.getString("instance_id"),
-                row.getString("activity_instance_id"),
-                row.getString("runbook"),
-                row.getString("step"),
-                row.getString("bean"),
-                row.getString("person"),
-                Json.readMap("the inputs of a step", row.getString("inputs")),
-                WorkState.valueOf(row.getString("state")),
-                row.getInt("round"),
-                row.getInt("tries"),
-                row.getObject("created_at", OffsetDateTime.class).toInstant(),
-                row.getString("outcome"));
-    }
-
-    private OffsetDateTime now() {
-        return Instant.now(clock).atOffset(ZoneOffset.UTC);
+    private Instant now() {
+        return Instant.now(clock);
     }
 }

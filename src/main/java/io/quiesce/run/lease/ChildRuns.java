@@ -1,11 +1,13 @@
 package io.quiesce.run.lease;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.core.facts.Finding;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,17 +29,19 @@ public final class ChildRuns {
      */
     private static final String SELECT =
             """
-            select c.*, case when l.state <> 'unknown' then null else coalesce(c.ended_at, r.ended_at) end as over_at
+            select c.child_id, c.parent_id, c.turn, c.cluster, c.definition_id, c.planned_id, c.planned_hash,
+                c.only_noted, c.started_at, c.outcome, c.good,
+                case when l.state <> 'unknown' then null else coalesce(c.ended_at, r.ended_at) end as over_at
             from child_run c
             left join lease l on l.root_id = c.child_id
             left join read_only_run r on r.root_id = c.child_id
             where c.child_id is not null and\s""";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Clock clock;
 
     public ChildRuns(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
@@ -47,67 +51,67 @@ public final class ChildRuns {
      * @throws org.springframework.dao.DuplicateKeyException if the turn has a child already
      */
     public void announce(String parentId, String turn, String variables, @Nullable PlannedChild planned) {
-        jdbc.sql(
-                        """
-                        insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash, only_noted)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
-                .params(parentId, turn, variables, OffsetDateTime.now(clock))
-                .param(planned == null ? null : planned.runId())
-                .param(planned == null ? null : planned.hash())
-                .param(Json.write(planned == null ? List.of() : planned.onlyNoted()))
-                .update();
+        String sql =
+                """
+                insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash, only_noted)
+                values (?, ?, ?, ?, ?, ?, ?)""";
+        database.update(
+                sql,
+                parentId,
+                turn,
+                variables,
+                clock.instant(),
+                planned == null ? null : planned.runId(),
+                planned == null ? null : planned.hash(),
+                Json.write(planned == null ? List.of() : planned.onlyNoted()));
     }
 
     /** Makes a starting run the child that this transaction has announced. Returns empty if it has announced none. */
     public Optional<ChildRun> claim(Lease lease, String definitionId) {
-        int claimed = jdbc.sql(
-                        "update child_run set child_id = ?, cluster = ?, definition_id = ? where child_id is null")
-                .params(lease.runId(), lease.cluster(), definitionId)
-                .update();
+        String sql = "update child_run set child_id = ?, cluster = ?, definition_id = ? where child_id is null";
+        int claimed = database.update(sql, lease.runId(), lease.cluster(), definitionId);
         return claimed == 0 ? Optional.empty() : of(lease.runId());
     }
 
     /** Does nothing unless the run is a child. */
     public void keepEnd(String runId, String outcome, boolean good) {
-        jdbc.sql("update child_run set ended_at = ?, outcome = ?, good = ? where child_id = ? and ended_at is null")
-                .params(OffsetDateTime.now(clock), outcome, good, runId)
-                .update();
+        String sql = "update child_run set ended_at = ?, outcome = ?, good = ? where child_id = ? and ended_at is null";
+        database.update(sql, clock.instant(), outcome, good, runId);
     }
 
     public Optional<ChildRun> of(String runId) {
-        return select("c.child_id = ?", runId).optional();
+        return database.sql(SELECT + "c.child_id = ?", runId).optional(ChildRuns::read);
     }
 
     public Optional<ChildRun> of(String parentId, String turn) {
-        return select("c.parent_id = ? and c.turn = ?", parentId, turn).optional();
+        return database.sql(SELECT + "c.parent_id = ? and c.turn = ?", parentId, turn)
+                .optional(ChildRuns::read);
     }
 
     /** Returns the ids of the children that are not plan-only and have not ended. */
     public List<String> activeIds(String parentId) {
-        return select("c.parent_id = ? and c.planned_id is not null and c.ended_at is null", parentId).list().stream()
+        return database
+                .sql(SELECT + "c.parent_id = ? and c.planned_id is not null and c.ended_at is null", parentId)
+                .list(ChildRuns::read)
+                .stream()
                 .map(ChildRun::id)
                 .toList();
     }
 
     /** Returns the children in the order of their starts. */
     public List<ChildRun> ofParent(String parentId) {
-        return select("c.parent_id = ? order by c.started_at, c.turn", parentId).list();
+        return database.sql(SELECT + "c.parent_id = ? order by c.started_at, c.turn", parentId)
+                .list(ChildRuns::read);
     }
 
     /** Returns the start variables of a child, as JSON. */
     public String variables(String runId) {
-        return jdbc.sql("select variables from child_run where child_id = ?")
-                .param(runId)
-                .query(String.class)
-                .single();
-    }
-
-    private JdbcClient.MappedQuerySpec<ChildRun> select(String condition, Object... values) {
-        return jdbc.sql(SELECT + condition).params(values).query(ChildRuns::read);
+        return database.sql("select variables from child_run where child_id = ?", runId)
+                .single(String.class);
     }
 
     private static ChildRun read(ResultSet row, int index) throws SQLException {
-        OffsetDateTime over = row.getObject("over_at", OffsetDateTime.class);
+        Instant over = SqlTimes.readOrNull(row, "over_at");
         return new ChildRun(
                 row.getString("child_id"),
                 row.getString("parent_id"),
@@ -115,8 +119,8 @@ public final class ChildRuns {
                 row.getString("cluster"),
                 row.getString("definition_id"),
                 planned(row),
-                row.getObject("started_at", OffsetDateTime.class).toInstant(),
-                over == null ? null : over.toInstant(),
+                SqlTimes.read(row, "started_at"),
+                over,
                 Objects.toString(row.getString("outcome"), ""),
                 row.getBoolean("good"));
     }

@@ -1,5 +1,6 @@
 package io.quiesce.run.lease;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Transcript;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,16 @@ public final class Controllers {
             row.getString("system_uuid"),
             new ProvedController(row.getString("changed_address"), row.getString("changed_uuid")));
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid from
+                controller\s""";
+
+    private final SqlClient database;
     private final Transcript transcript;
 
     Controllers(JdbcClient jdbc, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
 
@@ -52,9 +58,7 @@ public final class Controllers {
     }
 
     public List<StoredNodeIdentity> all() {
-        return jdbc.sql("select * from controller order by cluster, node")
-                .query(IDENTITY)
-                .list();
+        return database.sql(SELECT + "order by cluster, node").list(IDENTITY);
     }
 
     /**
@@ -87,42 +91,38 @@ public final class Controllers {
     }
 
     private Optional<StoredNodeIdentity> of(String cluster, String node) {
-        String sql = "select * from controller where cluster = ? and node = ?";
-        return jdbc.sql(sql).params(cluster, node).query(IDENTITY).optional();
+        String sql = SELECT + "where cluster = ? and node = ?";
+        return database.sql(sql, cluster, node).optional(IDENTITY);
     }
 
     private void replace(StoredNodeIdentity known) {
-        jdbc.sql("delete from controller where cluster = ? and node = ?")
-                .params(known.cluster(), known.node())
-                .update();
-        jdbc.sql(
-                        """
-                        insert into controller
-                            (cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
-                .params(known.cluster(), known.node(), known.address(), known.machineId(), known.systemUuid())
-                .params(known.changed().address(), known.changed().uuid())
-                .update();
+        database.update("delete from controller where cluster = ? and node = ?", known.cluster(), known.node());
+        database.update(
+                """
+                insert into controller
+                    (cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid)
+                values (?, ?, ?, ?, ?, ?, ?)""",
+                known.cluster(),
+                known.node(),
+                known.address(),
+                known.machineId(),
+                known.systemUuid(),
+                known.changed().address(),
+                known.changed().uuid());
     }
 
     /** Stores each node's power state just before a run switches one, replacing the run's earlier snapshot. */
     public void keepBefore(String runId, Map<String, String> power) {
         transcript.write(() -> {
-            jdbc.sql("delete from power_before where root_id = ?").param(runId).update();
-            power.forEach((node, state) -> jdbc.sql("insert into power_before (root_id, node, power) values (?, ?, ?)")
-                    .params(runId, node, state)
-                    .update());
+            database.update("delete from power_before where root_id = ?", runId);
+            power.forEach((node, state) -> database.update(
+                    "insert into power_before (root_id, node, power) values (?, ?, ?)", runId, node, state));
         });
     }
 
     /** Returns the snapshot stored by {@link #keepBefore}; empty if there is none or it was cleared. */
     public Map<String, String> before(String runId) {
-        Map<String, String> power = new TreeMap<>();
-        jdbc.sql("select node, power from power_before where root_id = ?")
-                .param(runId)
-                .query(row -> {
-                    power.put(row.getString("node"), row.getString("power"));
-                });
-        return power;
+        String sql = "select node, power from power_before where root_id = ?";
+        return new TreeMap<>(database.sql(sql, runId).toMap(String.class, String.class));
     }
 }

@@ -2,26 +2,25 @@ package io.quiesce.run.lease;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Transcript;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -32,12 +31,23 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Leases {
 
-    private final JdbcClient jdbc;
+    /** The columns that the tables {@code lease}, {@code read_only_run} and {@code waiting_run} share, besides the run. */
+    static final String COLUMNS = "cluster, runbook, person, reason, settings, taken_at";
+
+    static final Map<String, Function<String, ?>> PARSERS =
+            Map.of("settings", json -> Json.readMap("the settings of a cluster lock", json));
+
+    /** A cluster that is locked with its site has a random {@code root_id}, and names the run in {@code site_run}. */
+    private static final String SELECT = "select coalesce(site_run, root_id) as run_id, " + COLUMNS + " from lease l ";
+
+    private static final RowMapper<Lease> MAPPER = RecordMapper.of(Lease.class, PARSERS);
+
+    private final SqlClient database;
     private final Transcript transcript;
     private final ObjectProvider<RepositoryService> repository;
 
     Leases(JdbcClient jdbc, Transcript transcript, ObjectProvider<RepositoryService> repository) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
         this.repository = repository;
     }
@@ -76,9 +86,8 @@ public final class Leases {
     public void borrow(Lease lease, String parentId) {
         String cluster = lease.cluster();
         // the update waits for a clean-up that has begun, and makes a later one wait
-        int lends = jdbc.sql("update lease set lends = true where root_id = ? and lends and state = 'held'")
-                .param(parentId)
-                .update();
+        String sql = "update lease set lends = true where root_id = ? and lends and state = 'held'";
+        int lends = database.update(sql, parentId);
         if (lends == 0
                 || row(cluster).filter(held -> held.runId().equals(parentId)).isEmpty()) {
             throw LeaseHeld.notLent(cluster, parentId);
@@ -97,16 +106,15 @@ public final class Leases {
         Map<String, String> settings = new HashMap<>(lease.settings());
         settings.put(Lease.LEAVE_OUT, String.join(", ", names));
         transcript.write(() -> Stream.of("lease", "read_only_run", "waiting_run")
-                .forEach(table -> jdbc.sql("update %s set settings = ? where root_id = ?".formatted(table))
-                        .params(Json.write(settings), lease.runId())
-                        .update()));
+                .forEach(table -> database.update(
+                        "update %s set settings = ? where root_id = ?".formatted(table),
+                        Json.write(settings),
+                        lease.runId())));
     }
 
     /** Lets no further child borrow from the run. */
     public void stopLending(String runId) {
-        transcript.write(() -> jdbc.sql("update lease set lends = false where root_id = ?")
-                .param(runId)
-                .update());
+        transcript.write(() -> database.update("update lease set lends = false where root_id = ?", runId));
     }
 
     /** Returns the key of a borrowed lock. It cannot clash with a cluster's name, which never has a space. */
@@ -133,7 +141,7 @@ public final class Leases {
     }
 
     private Optional<Lease> row(String key) {
-        return select("select * from lease where lock_key = ?", key).optional();
+        return database.sql(SELECT + "where lock_key = ?", key).optional(MAPPER);
     }
 
     /** Returns why a lock keeps other runs out; empty if its run is gone and has left nothing behind. */
@@ -148,16 +156,21 @@ public final class Leases {
 
     private void insert(String key, Lease lease, @Nullable String lender, @Nullable String siteRun) {
         try {
-            jdbc.sql(
-                            """
-                            insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
-                                lender, site_run, state)
-                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
-                    .params(key, lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
-                    .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
-                    .param(lender)
-                    .param(siteRun)
-                    .update();
+            database.update(
+                    """
+                    insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
+                        lender, site_run, state)
+                    values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""",
+                    key,
+                    lease.cluster(),
+                    lease.runId(),
+                    lease.runbook(),
+                    lease.person(),
+                    lease.reason(),
+                    Json.write(lease.settings()),
+                    lease.takenAt(),
+                    lender,
+                    siteRun);
         } catch (DuplicateKeyException raced) {
             throw new LeaseHeld(lease.cluster());
         }
@@ -180,17 +193,14 @@ public final class Leases {
 
     /** Returns the holder of each locked cluster, as {@link #of} does, by cluster. */
     public List<Lease> all() {
-        return select(
-                        """
-                        select * from lease l
-                        where lender is null or not exists (select 1 from lease h where h.lock_key = l.cluster)
-                        order by cluster""")
-                .list();
+        String sql = SELECT + "where lender is null or not exists (select 1 from lease h where h.lock_key = l.cluster)"
+                + " order by cluster";
+        return database.sql(sql).list(MAPPER);
     }
 
     /** Returns the lock of each run that holds or has borrowed one. */
     public List<Lease> ofAllRuns() {
-        return select("select * from lease where site_run is null").list();
+        return database.sql(SELECT + "where site_run is null").list(MAPPER);
     }
 
     /**
@@ -212,28 +222,23 @@ public final class Leases {
     }
 
     private Optional<Lease> withoutLock(String table, String runId) {
-        return jdbc.sql("select * from %s where root_id = ?".formatted(table))
-                .param(runId)
-                .query(Leases::read)
-                .optional();
+        return database.sql("select root_id as run_id, %s from %s where root_id = ?".formatted(COLUMNS, table), runId)
+                .optional(MAPPER);
     }
 
     /** Returns empty unless the run holds the cluster lock. */
     public Optional<Lease> ofRunIfAny(String runId) {
-        return select("select * from lease where root_id = ?", runId).optional();
+        return database.sql(SELECT + "where root_id = ?", runId).optional(MAPPER);
     }
 
     /** Gives the cluster back; nothing happens if the run holds none. */
     public void release(String runId) {
-        transcript.write(() ->
-                jdbc.sql("delete from lease where root_id = ?").param(runId).update());
+        transcript.write(() -> database.update("delete from lease where root_id = ?", runId));
     }
 
     /** Keeps the lock of a deleted run during its clean-up. */
     public void keepForCleaning(String runId) {
-        jdbc.sql("update lease set state = 'cleaning' where root_id = ?")
-                .param(runId)
-                .update();
+        database.update("update lease set state = 'cleaning' where root_id = ?", runId);
     }
 
     /**
@@ -241,9 +246,7 @@ public final class Leases {
      * can release it, through {@link #free}.
      */
     public void keepAsEffectUnknown(String runId) {
-        transcript.write(() -> jdbc.sql("update lease set state = 'unknown' where root_id = ?")
-                .param(runId)
-                .update());
+        transcript.write(() -> database.update("update lease set state = 'unknown' where root_id = ?", runId));
     }
 
     /** Whether the run's lock is kept because its commands may still take effect. */
@@ -253,9 +256,7 @@ public final class Leases {
 
     /** Returns all runs for which {@link #isEffectUnknown} holds. */
     public Set<String> runsWithEffectUnknown() {
-        return jdbc.sql("select root_id from lease where state = 'unknown'")
-                .query(String.class)
-                .set();
+        return database.sql("select root_id from lease where state = 'unknown'").set(String.class);
     }
 
     /**
@@ -276,13 +277,13 @@ public final class Leases {
 
     private boolean isIn(String runId, String state) {
         String sql = "select count(*) from lease where root_id = ? and state = ?";
-        return jdbc.sql(sql).params(runId, state).query(Long.class).single() > 0;
+        return database.sql(sql, runId, state).single(Long.class) > 0;
     }
 
     /** Whether the engine still has the run. A lock can outlive its run. */
     public boolean runExists(String runId) {
         String sql = "select count(*) from %s r where run = ?".formatted(EngineViews.ACTIVE_RUNS);
-        return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
+        return database.sql(sql, runId).single(Long.class) > 0;
     }
 
     private String runbookName(String runbook) {
@@ -294,27 +295,5 @@ public final class Leases {
                 .latestVersion()
                 .singleResult();
         return definition == null || definition.getName() == null ? runbook : definition.getName();
-    }
-
-    private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
-        return jdbc.sql(sql)
-                .params(values)
-                .query((row, index) ->
-                        read(row, Objects.requireNonNullElse(row.getString("site_run"), row.getString("root_id"))));
-    }
-
-    static Lease read(ResultSet row, int index) throws SQLException {
-        return read(row, row.getString("root_id"));
-    }
-
-    private static Lease read(ResultSet row, String runId) throws SQLException {
-        return new Lease(
-                row.getString("cluster"),
-                runId,
-                row.getString("runbook"),
-                row.getString("person"),
-                row.getString("reason"),
-                Json.readMap("the settings of a cluster lock", row.getString("settings")),
-                row.getObject("taken_at", OffsetDateTime.class).toInstant());
     }
 }

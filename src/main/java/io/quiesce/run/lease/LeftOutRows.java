@@ -1,10 +1,9 @@
 package io.quiesce.run.lease;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.HashMap;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -13,25 +12,26 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LeftOutRows {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Clock clock;
 
     LeftOutRows(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
     public void clear(String cluster) {
-        jdbc.sql("delete from left_out_host where cluster = ?").param(cluster).update();
+        database.update("delete from left_out_host where cluster = ?", cluster);
     }
 
     public void add(String runId, String cluster, String node) {
-        jdbc.sql("delete from left_out_host where cluster = ? and node = ?")
-                .params(cluster, node)
-                .update();
-        jdbc.sql("insert into left_out_host (cluster, node, root_id, left_out_at) values (?, ?, ?, ?)")
-                .params(cluster, node, runId, OffsetDateTime.now(clock))
-                .update();
+        database.update("delete from left_out_host where cluster = ? and node = ?", cluster, node);
+        database.update(
+                "insert into left_out_host (cluster, node, root_id, left_out_at) values (?, ?, ?, ?)",
+                cluster,
+                node,
+                runId,
+                clock.instant());
     }
 
     /** Returns when each host was left out of this run or of one of its children. */
@@ -40,12 +40,6 @@ public final class LeftOutRows {
                 """
                 select cluster, node, left_out_at from left_out_host
                 where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)""";
-        Map<Target, Instant> hosts = new HashMap<>();
-        jdbc.sql(sql).params(runId, runId).query(row -> {
-            hosts.put(
-                    new Target(row.getString(1), row.getString(2)),
-                    row.getObject(3, OffsetDateTime.class).toInstant());
-        });
-        return hosts;
+        return database.sql(sql, runId, runId).toMap(Target.class, Instant.class);
     }
 }

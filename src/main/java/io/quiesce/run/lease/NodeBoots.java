@@ -1,5 +1,6 @@
 package io.quiesce.run.lease;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Transcript;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class NodeBoots {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Transcript transcript;
 
     NodeBoots(JdbcClient jdbc, Transcript transcript) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
 
@@ -26,10 +27,8 @@ public final class NodeBoots {
     public record KnownBoot(String id, boolean rebootRequested) {}
 
     public Optional<KnownBoot> of(String runId, String node) {
-        return jdbc.sql("select boot_id, reboot_requested from node_boot where root_id = ? and node = ?")
-                .params(runId, node)
-                .query((row, index) -> new KnownBoot(row.getString(1), row.getBoolean(2)))
-                .optional();
+        String sql = "select boot_id as id, reboot_requested from node_boot where root_id = ? and node = ?";
+        return database.sql(sql, runId, node).optional(KnownBoot.class);
     }
 
     /**
@@ -38,10 +37,8 @@ public final class NodeBoots {
      * @param withRequested whether to include those that the run has told to reboot or shut down
      */
     public List<String> nodes(String runId, boolean withRequested) {
-        return jdbc.sql("select node from node_boot where root_id = ? and reboot_requested in (false, ?) order by node")
-                .params(runId, withRequested)
-                .query((row, index) -> row.getString(1))
-                .list();
+        String sql = "select node from node_boot where root_id = ? and reboot_requested in (false, ?) order by node";
+        return database.sql(sql, runId, withRequested).list(String.class);
     }
 
     /** Stores the boot, unless the run knows one of this node already or the system has no boot id. */
@@ -80,6 +77,6 @@ public final class NodeBoots {
     }
 
     private void update(String sql, Object... values) {
-        transcript.write(() -> jdbc.sql(sql).params(values).update());
+        transcript.write(() -> database.update(sql, values));
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.run.lease;
 
+import io.quiesce.core.database.SqlClient;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunInventories {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     public RunInventories(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -26,41 +27,38 @@ public final class RunInventories {
     public record InventoryCopy(String version, String text, String logins) {}
 
     public void keep(String runId, InventoryCopy copy) {
-        jdbc.sql("insert into run_inventory (root_id, version, content, logins) values (?, ?, ?, ?)")
-                .params(runId, copy.version(), copy.text(), copy.logins())
-                .update();
+        String sql = "insert into run_inventory (root_id, version, content, logins) values (?, ?, ?, ?)";
+        database.update(sql, runId, copy.version(), copy.text(), copy.logins());
     }
 
     /** Gives this inventory to the runs that an earlier release has started. */
     public void keepWhereMissing(InventoryCopy copy) {
-        jdbc.sql(
-                        """
-                        insert into run_inventory (root_id, version, content, logins)
-                        select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
-                        where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""")
-                .params(copy.version(), copy.text(), copy.logins())
-                .update();
+        String sql =
+                """
+                insert into run_inventory (root_id, version, content, logins)
+                select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
+                where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""";
+        database.update(sql, copy.version(), copy.text(), copy.logins());
     }
 
     /** Returns the version of each locked cluster and site, by name. Of a series and its child, the series counts. */
     public Map<String, String> versions() {
         Map<String, String> versions = new LinkedHashMap<>();
-        jdbc.sql(
-                        """
-                        select l.cluster, i.version
-                        from lease l join run_inventory i on i.root_id = coalesce(l.site_run, l.root_id)
-                        order by case when l.lender is null then 0 else 1 end""")
-                .query(row -> {
-                    versions.putIfAbsent(row.getString("cluster"), row.getString("version"));
-                });
+        String sql =
+                """
+                select l.cluster, i.version
+                from lease l join run_inventory i on i.root_id = coalesce(l.site_run, l.root_id)
+                order by case when l.lender is null then 0 else 1 end""";
+        database.sql(sql).forEachRow(row -> {
+            versions.putIfAbsent(row.getString("cluster"), row.getString("version"));
+        });
         return versions;
     }
 
     /** Returns empty if no lock has this version any more. */
     public Optional<InventoryCopy> copy(String version) {
-        return jdbc.sql("select content, logins from run_inventory where version = ? fetch first 1 rows only")
-                .param(version)
-                .query((row, index) -> new InventoryCopy(version, row.getString("content"), row.getString("logins")))
-                .optional();
+        String sql =
+                "select version, content as text, logins from run_inventory where version = ? fetch first 1 rows only";
+        return database.sql(sql, version).optional(InventoryCopy.class);
     }
 }

@@ -1,8 +1,9 @@
 package io.quiesce.run.lease;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -11,11 +12,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunTimes {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Clock clock;
 
     RunTimes(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
@@ -24,10 +25,8 @@ public final class RunTimes {
      * that left something out cannot shorten the stored time.
      */
     public void keep(Lease lease) {
-        jdbc.sql("select approved_at from plan where root_id = ? and approved_at is not null")
-                .param(lease.runId())
-                .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
-                .optional()
+        database.sql("select approved_at from plan where root_id = ? and approved_at is not null", lease.runId())
+                .optional(Instant.class)
                 .map(approved -> Duration.between(approved, clock.instant()))
                 .filter(took -> isWhole(lease)
                         || of(lease.cluster(), lease.runbook())
@@ -41,19 +40,17 @@ public final class RunTimes {
     }
 
     private void replace(Lease lease, Duration took) {
-        jdbc.sql("delete from run_time where cluster = ? and runbook = ?")
-                .params(lease.cluster(), lease.runbook())
-                .update();
-        jdbc.sql("insert into run_time (cluster, runbook, seconds) values (?, ?, ?)")
-                .params(lease.cluster(), lease.runbook(), Math.max(0, took.toSeconds()))
-                .update();
+        database.update("delete from run_time where cluster = ? and runbook = ?", lease.cluster(), lease.runbook());
+        database.update(
+                "insert into run_time (cluster, runbook, seconds) values (?, ?, ?)",
+                lease.cluster(),
+                lease.runbook(),
+                Math.max(0, took.toSeconds()));
     }
 
     public Optional<Duration> of(String cluster, String runbook) {
-        return jdbc.sql("select seconds from run_time where cluster = ? and runbook = ?")
-                .params(cluster, runbook)
-                .query(Long.class)
-                .optional()
+        return database.sql("select seconds from run_time where cluster = ? and runbook = ?", cluster, runbook)
+                .optional(Long.class)
                 .map(Duration::ofSeconds);
     }
 }

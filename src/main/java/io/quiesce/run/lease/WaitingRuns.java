@@ -1,14 +1,13 @@
 package io.quiesce.run.lease;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.Finding;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -16,44 +15,42 @@ import org.springframework.stereotype.Component;
 @Component
 public final class WaitingRuns {
 
-    private final JdbcClient jdbc;
+    private static final String SELECT = "select root_id as run_id, " + Leases.COLUMNS
+            + ", not_before, missed_at, has_lock, obstacle from waiting_run ";
+
+    private static final RowMapper<WaitingRun> MAPPER = RecordMapper.of(WaitingRun.class, Leases.PARSERS);
+
+    private final SqlClient database;
 
     public WaitingRuns(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     public void add(Lease lease, Instant notBefore, Instant missedAt) {
-        jdbc.sql(
-                        """
-                        insert into waiting_run (root_id, cluster, runbook, person, reason, settings, taken_at, not_before, missed_at)
-                        values (?, ?, ?, ?, ?, ?, ?, ?, ?)""")
-                .params(
-                        lease.runId(),
-                        lease.cluster(),
-                        lease.runbook(),
-                        lease.person(),
-                        lease.reason(),
-                        Json.write(lease.settings()))
-                .params(
-                        lease.takenAt().atOffset(ZoneOffset.UTC),
-                        notBefore.atOffset(ZoneOffset.UTC),
-                        missedAt.atOffset(ZoneOffset.UTC))
-                .update();
+        String sql =
+                """
+                insert into waiting_run (root_id, cluster, runbook, person, reason, settings, taken_at, not_before, missed_at)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+        database.update(
+                sql,
+                lease.runId(),
+                lease.cluster(),
+                lease.runbook(),
+                lease.person(),
+                lease.reason(),
+                Json.write(lease.settings()),
+                lease.takenAt(),
+                notBefore,
+                missedAt);
     }
 
     public Optional<WaitingRun> of(String runId) {
-        return jdbc.sql("select * from waiting_run where root_id = ?")
-                .param(runId)
-                .query(WaitingRuns::read)
-                .optional();
+        return database.sql(SELECT + "where root_id = ?", runId).optional(MAPPER);
     }
 
     /** Like {@link #of}, and keeps the run from beginning or ending until the transaction is over. */
     public Optional<WaitingRun> forUpdate(String runId) {
-        return jdbc.sql("select * from waiting_run where root_id = ? for update")
-                .param(runId)
-                .query(WaitingRuns::read)
-                .optional();
+        return database.sql(SELECT + "where root_id = ? for update", runId).optional(MAPPER);
     }
 
     public boolean isWithoutLock(String runId) {
@@ -62,33 +59,19 @@ public final class WaitingRuns {
 
     /** Returns those without the lock, the next one first. */
     public List<WaitingRun> withoutLock() {
-        return jdbc.sql("select * from waiting_run where not has_lock order by not_before, root_id")
-                .query(WaitingRuns::read)
-                .list();
+        return database.sql(SELECT + "where not has_lock order by not_before, root_id")
+                .list(MAPPER);
     }
 
     public void keepLocked(String runId) {
-        jdbc.sql("update waiting_run set has_lock = true, obstacle = '' where root_id = ?")
-                .param(runId)
-                .update();
+        database.update("update waiting_run set has_lock = true, obstacle = '' where root_id = ?", runId);
     }
 
     public void keepObstacle(String runId, String why) {
-        jdbc.sql("update waiting_run set obstacle = ? where root_id = ?")
-                .params(Finding.abridged(why), runId)
-                .update();
+        database.update("update waiting_run set obstacle = ? where root_id = ?", Finding.abridged(why), runId);
     }
 
     public void remove(String runId) {
-        jdbc.sql("delete from waiting_run where root_id = ?").param(runId).update();
-    }
-
-    private static WaitingRun read(ResultSet row, int index) throws SQLException {
-        return new WaitingRun(
-                Leases.read(row, index),
-                row.getObject("not_before", OffsetDateTime.class).toInstant(),
-                row.getObject("missed_at", OffsetDateTime.class).toInstant(),
-                row.getBoolean("has_lock"),
-                row.getString("obstacle"));
+        database.update("delete from waiting_run where root_id = ?", runId);
     }
 }

@@ -1,10 +1,7 @@
 package io.quiesce.run.row;
 
 import io.quiesce.core.basics.Starter;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,23 +42,5 @@ public record RunRow(
     public static String clusterOf(String place) {
         int slash = place.indexOf('/');
         return slash < 0 ? place : place.substring(0, slash);
-    }
-
-    static RunRow read(ResultSet row, int index) throws SQLException {
-        OffsetDateTime ended = row.getObject("ended_at", OffsetDateTime.class);
-        return new RunRow(
-                row.getString("id"),
-                row.getString("definition_id"),
-                row.getString("runbook"),
-                row.getString("place"),
-                row.getString("cluster"),
-                row.getString("node"),
-                row.getString("person"),
-                row.getString("reason"),
-                RunState.valueOf(row.getString("state")),
-                row.getString("outcome"),
-                row.getString("ending"),
-                row.getObject("started_at", OffsetDateTime.class).toInstant(),
-                ended == null ? null : ended.toInstant());
     }
 }

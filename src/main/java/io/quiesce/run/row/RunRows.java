@@ -1,7 +1,8 @@
 package io.quiesce.run.row;
 
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlTimes;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -40,6 +42,13 @@ public final class RunRows {
 
     private static final String MAY_DECIDE = "r.may_decide = true";
 
+    private static final String SELECT =
+            """
+            select id, definition_id, runbook, place, cluster, node, person, reason, state, outcome, ending,
+                started_at, ended_at from run\s""";
+
+    private static final RowMapper<RunRow> MAPPER = RecordMapper.of(RunRow.class);
+
     private final JdbcClient jdbc;
     private final HistoricRuns history;
 
@@ -55,7 +64,7 @@ public final class RunRows {
         pendingWrite().ifPresent(pending -> write(pending.ids));
         return ids.isEmpty()
                 ? Map.of()
-                : jdbc.sql("select * from run where id in (:ids)").param("ids", ids).query(RunRow::read).list().stream()
+                : jdbc.sql(SELECT + "where id in (:ids)").param("ids", ids).query(MAPPER).list().stream()
                         .collect(Collectors.toMap(RunRow::id, row -> row));
     }
 
@@ -74,7 +83,7 @@ public final class RunRows {
                      or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))"""
                         .formatted(WITHOUT_PARENT);
         return jdbc.sql(sql)
-                .param("since", since.atOffset(ZoneOffset.UTC))
+                .param("since", SqlTimes.toParameter(since))
                 .param("clusters", clusters)
                 .query((row, index) -> row.getString(1))
                 .list();

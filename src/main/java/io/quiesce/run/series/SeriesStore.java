@@ -1,6 +1,8 @@
 package io.quiesce.run.series;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.record.transcript.Transcript;
@@ -10,7 +12,7 @@ import io.quiesce.run.lease.Lease;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +33,21 @@ public final class SeriesStore implements NeededRuns {
 
     private static final String SUBJECT = "a series";
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            """
+            select root_id, cluster, runbook, planning, pace, begun_at, pause_requested_by, paused_at, paused_in,
+                paused_after_first from series\s""";
+
+    private static final String SELECT_TURNS =
+            "select body, state, attempt, refusal, skipped_by, skipped_at from series_turn ";
+
+    private final SqlClient database;
     private final ChildRuns children;
     private final Transcript transcript;
     private final Clock clock;
 
     public SeriesStore(JdbcClient jdbc, ChildRuns children, Transcript transcript, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.children = children;
         this.transcript = transcript;
         this.clock = clock;
@@ -49,17 +59,14 @@ public final class SeriesStore implements NeededRuns {
     }
 
     private Optional<Series> withoutTurns(String runId) {
-        return jdbc.sql("select * from series where root_id = ?")
-                .param(runId)
-                .query((row, index) -> read(row))
-                .optional();
+        return database.sql(SELECT + "where root_id = ?", runId).optional((row, index) -> read(row));
     }
 
     /** Returns the series with only its first waiting turns that are not {@link #markPlanned marked as planned}. */
     public Optional<Series> withTurnsToPlan(String runId, int atMost) {
-        String sql =
-                """
-            select * from series_turn where root_id = ? and is_planned = false and state = 'WAITING'
+        String sql = SELECT_TURNS
+                + """
+            where root_id = ? and is_planned = false and state = 'WAITING'
             order by root_id, is_planned, place fetch first %d rows only""";
         return withoutTurns(runId)
                 .map(series -> withTurns(series, sql.formatted(atMost), key -> children.of(runId, key)
@@ -76,11 +83,7 @@ public final class SeriesStore implements NeededRuns {
                 """
                 select root_id from series where cluster = ? and runbook = ? and root_id <> ? and begun_at is not null
                 order by begun_at desc fetch first 1 rows only""";
-        return jdbc.sql(sql)
-                .params(cluster, runbook, runId)
-                .query(String.class)
-                .optional()
-                .flatMap(this::of);
+        return database.sql(sql, cluster, runbook, runId).optional(String.class).flatMap(this::of);
     }
 
     /**
@@ -92,19 +95,22 @@ public final class SeriesStore implements NeededRuns {
                 """
                 select root_id from series s where begun_at =
                     (select max(begun_at) from series where cluster = s.cluster and runbook = s.runbook)""";
-        return jdbc.sql(sql).query(String.class).set();
+        return database.sql(sql).set(String.class);
     }
 
     /** Stores the turns of a run, replacing any earlier ones. */
     public void list(Lease lease, String planning, Listing listing, Pace pace) {
         String runId = lease.runId();
         transcript.write(() -> {
-            jdbc.sql("delete from series where root_id = ?").param(runId).update();
-            jdbc.sql(
-                            "insert into series (root_id, cluster, runbook, planning, pace, findings) values (?, ?, ?, ?, ?, ?)")
-                    .params(runId, lease.cluster(), listing.runbook(), planning)
-                    .params(Json.write(pace), Json.write(listing.findings()))
-                    .update();
+            database.update("delete from series where root_id = ?", runId);
+            database.update(
+                    "insert into series (root_id, cluster, runbook, planning, pace, findings) values (?, ?, ?, ?, ?, ?)",
+                    runId,
+                    lease.cluster(),
+                    listing.runbook(),
+                    planning,
+                    Json.write(pace),
+                    Json.write(listing.findings()));
             int place = 0;
             for (Turn turn : listing.turns()) {
                 insert(runId, place++, turn, TurnState.WAITING);
@@ -116,17 +122,14 @@ public final class SeriesStore implements NeededRuns {
     }
 
     private void insert(String runId, int place, Turn turn, TurnState state) {
-        jdbc.sql("insert into series_turn (root_id, name, place, body, state) values (?, ?, ?, ?, ?)")
-                .params(runId, turn.name(), place, Json.write(turn), state.name())
-                .update();
+        String sql = "insert into series_turn (root_id, name, place, body, state) values (?, ?, ?, ?, ?)";
+        database.update(sql, runId, turn.name(), place, Json.write(turn), state);
     }
 
     /** Returns the findings of the run's {@link Listing}. */
     public List<Finding> findings(String runId) {
-        String json = jdbc.sql("select findings from series where root_id = ?")
-                .param(runId)
-                .query(String.class)
-                .single();
+        String json = database.sql("select findings from series where root_id = ?", runId)
+                .single(String.class);
         return List.of(Json.read(SUBJECT, json, Finding[].class));
     }
 
@@ -134,7 +137,7 @@ public final class SeriesStore implements NeededRuns {
     public void goOn(String runId) {
         update(
                 "update series set begun_at = coalesce(begun_at, ?), paused_at = null, paused_in = null where root_id = ?",
-                OffsetDateTime.now(clock),
+                clock.instant(),
                 runId);
     }
 
@@ -143,7 +146,7 @@ public final class SeriesStore implements NeededRuns {
                 """
                 update series set paused_at = ?, paused_in = ?, pause_requested_by = null, paused_after_first = ?
                 where root_id = ?""",
-                OffsetDateTime.now(clock),
+                clock.instant(),
                 workId,
                 series.first(TurnState.DONE).isPresent(),
                 series.runId());
@@ -175,7 +178,7 @@ public final class SeriesStore implements NeededRuns {
         String sql =
                 "update series set pause_requested_by = ? where root_id = ? and paused_at is null and pause_requested_by is "
                         + (person == null ? "not null" : "null");
-        return jdbc.sql(sql).param(person).param(runId).update() == 1;
+        return database.update(sql, person, runId) == 1;
     }
 
     /** Returns false if the turn has moved on since it was read. */
@@ -185,7 +188,7 @@ public final class SeriesStore implements NeededRuns {
                 update series_turn set state = 'SKIPPED', skipped_by = ?, skipped_at = ?
                 where root_id = ? and name = ? and attempt = ? and state <> 'SKIPPED'""",
                 person,
-                OffsetDateTime.now(clock),
+                clock.instant(),
                 runId,
                 turn.name(),
                 turn.attempt());
@@ -204,13 +207,13 @@ public final class SeriesStore implements NeededRuns {
 
     private boolean update(String sql, Object... values) {
         AtomicBoolean updated = new AtomicBoolean();
-        transcript.write(() -> updated.set(jdbc.sql(sql).params(values).update() == 1));
+        transcript.write(() -> updated.set(database.update(sql, values) == 1));
         return updated.get();
     }
 
     private static Series read(ResultSet row) throws SQLException {
-        OffsetDateTime begun = row.getObject("begun_at", OffsetDateTime.class);
-        OffsetDateTime paused = row.getObject("paused_at", OffsetDateTime.class);
+        Instant begun = SqlTimes.readOrNull(row, "begun_at");
+        Instant paused = SqlTimes.readOrNull(row, "paused_at");
         return new Series(
                 row.getString("root_id"),
                 row.getString("cluster"),
@@ -218,23 +221,21 @@ public final class SeriesStore implements NeededRuns {
                 row.getString("planning"),
                 Json.read(SUBJECT, row.getString("pace"), Pace.class),
                 List.of(),
-                begun == null ? null : begun.toInstant(),
+                begun,
                 row.getString("pause_requested_by"),
-                paused == null ? null : new Series.Pause(paused.toInstant(), row.getString("paused_in")),
+                paused == null ? null : new Series.Pause(paused, row.getString("paused_in")),
                 row.getBoolean("paused_after_first"));
     }
 
     private Series withAllTurns(Series series) {
         Map<String, ChildRun> runs = new HashMap<>();
         children.ofParent(series.runId()).forEach(child -> runs.put(child.turn(), child));
-        return withTurns(series, "select * from series_turn where root_id = ? order by place", runs::get);
+        return withTurns(series, SELECT_TURNS + "where root_id = ? order by place", runs::get);
     }
 
     private Series withTurns(Series series, String sql, Function<String, @Nullable ChildRun> runs) {
-        List<TurnProgress> turns = jdbc.sql(sql)
-                .param(series.runId())
-                .query((row, index) -> readTurn(row, series.planning(), runs))
-                .list();
+        List<TurnProgress> turns =
+                database.sql(sql, series.runId()).list((row, index) -> readTurn(row, series.planning(), runs));
         return new Series(
                 series.runId(),
                 series.cluster(),
@@ -255,7 +256,7 @@ public final class SeriesStore implements NeededRuns {
         ChildRun child = runs.apply(TurnProgress.childKey(turn.name(), attempt));
         String refusal = row.getString("refusal");
         TurnState stored = TurnState.valueOf(row.getString("state"));
-        OffsetDateTime skipped = row.getObject("skipped_at", OffsetDateTime.class);
+        Instant skipped = SqlTimes.readOrNull(row, "skipped_at");
         return new TurnProgress(
                 turn,
                 stored == TurnState.RUNNING ? stateOf(child, refusal) : stored,
@@ -263,7 +264,7 @@ public final class SeriesStore implements NeededRuns {
                 runs.apply(Series.planKey(planning, turn.name())),
                 child,
                 refusal,
-                skipped == null ? null : new TurnProgress.Skip(row.getString("skipped_by"), skipped.toInstant()));
+                skipped == null ? null : new TurnProgress.Skip(row.getString("skipped_by"), skipped));
     }
 
     private static TurnState stateOf(@Nullable ChildRun child, String refusal) {

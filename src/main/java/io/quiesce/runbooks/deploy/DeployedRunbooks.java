@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.SqlClient;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -10,18 +11,16 @@ import org.springframework.stereotype.Component;
 @Component
 final class DeployedRunbooks {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     DeployedRunbooks(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /** Returns the digests of the last deployment, and locks their row until the transaction ends. */
     Optional<Digests> locked(Door door, String runbook) {
-        return jdbc.sql("select files, content from deployed_runbook where runbook = ? and door = ? for update")
-                .params(runbook, door.name())
-                .query((row, index) -> new Digests(row.getString("files"), row.getString("content")))
-                .optional();
+        String sql = "select files, content from deployed_runbook where runbook = ? and door = ? for update";
+        return database.sql(sql, runbook, door).optional(Digests.class);
     }
 
     /**
@@ -30,16 +29,14 @@ final class DeployedRunbooks {
      * @throws org.springframework.dao.DuplicateKeyException if another engine has inserted them meanwhile
      */
     void keepFirst(Door door, String runbook, Digests digests) {
-        jdbc.sql("insert into deployed_runbook (runbook, door, files, content) values (?, ?, ?, ?)")
-                .params(runbook, door.name(), digests.files(), digests.content())
-                .update();
+        String sql = "insert into deployed_runbook (runbook, door, files, content) values (?, ?, ?, ?)";
+        database.update(sql, runbook, door, digests.files(), digests.content());
     }
 
     /** Updates or inserts the digests. */
     void keep(Door door, String runbook, Digests digests) {
-        int known = jdbc.sql("update deployed_runbook set files = ?, content = ? where runbook = ? and door = ?")
-                .params(digests.files(), digests.content(), runbook, door.name())
-                .update();
+        String sql = "update deployed_runbook set files = ?, content = ? where runbook = ? and door = ?";
+        int known = database.update(sql, digests.files(), digests.content(), runbook, door);
         if (known == 0) {
             keepFirst(door, runbook, digests);
         }
@@ -47,12 +44,10 @@ final class DeployedRunbooks {
 
     /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
     Optional<String> deploymentOfLatestVersion(String process) {
-        return jdbc.sql(
-                        "select deployment from %s d where process = ? and tenant is null order by version desc fetch first 1 rows only"
-                                .formatted(EngineViews.DEFINITIONS))
-                .param(process)
-                .query(String.class)
-                .optional();
+        String sql =
+                "select deployment from %s d where process = ? and tenant is null order by version desc fetch first 1 rows only"
+                        .formatted(EngineViews.DEFINITIONS);
+        return database.sql(sql, process).optional(String.class);
     }
 
     /** Returns the id of the latest definition of each process that is named after the stack. */
@@ -61,26 +56,20 @@ final class DeployedRunbooks {
                 """
                 select id from %1$s d where process like ? and tenant is null
                 and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
-        return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS))
-                .param(stack + "-%")
-                .query((row, index) -> row.getString(1))
-                .list();
+        return database.sql(sql.formatted(EngineViews.DEFINITIONS), stack + "-%")
+                .list(String.class);
     }
 
     /** Returns the ids of the processes whose latest version people can start. */
     List<String> startableIds() {
         String sql =
                 """
-            select process from %1$s d where is_startable and tenant is null
-            and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
-        return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS))
-                .query((row, index) -> row.getString(1))
-                .list();
+                select process from %1$s d where is_startable and tenant is null
+                and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
+        return database.sql(sql.formatted(EngineViews.DEFINITIONS)).list(String.class);
     }
 
     void forget(Door door, String runbook) {
-        jdbc.sql("delete from deployed_runbook where runbook = ? and door = ?")
-                .params(runbook, door.name())
-                .update();
+        database.update("delete from deployed_runbook where runbook = ? and door = ?", runbook, door);
     }
 }

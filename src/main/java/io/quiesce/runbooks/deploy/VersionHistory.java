@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.RecordMapper;
 import io.quiesce.runbooks.deploy.DeployedFile.Status;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentReferenceHashMap;
@@ -24,6 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @Component
 public final class VersionHistory {
+
+    private static final RowMapper<DeployedVersion> MAPPER = RecordMapper.of(DeployedVersion.class);
 
     private final JdbcClient jdbc;
     private final ShippedFiles shipped;
@@ -40,21 +44,15 @@ public final class VersionHistory {
     public List<DeployedVersion> findUpTo(String runbook, int number, int limit) {
         String sql =
                 """
-                select p.id, coalesce(p.name, p.process), p.version, d.id, d.deployed_at, coalesce(d.source, ''), coalesce(d.person, '')
+                select p.id as definition_id, p.process as runbook, coalesce(p.name, p.process) as name,
+                    p.version as number, d.id as deployment_id, d.deployed_at,
+                    coalesce(d.source, '') as source, coalesce(d.person, '') as person
                 from %s p join %s d on d.id = p.deployment
                 where p.process = ? and p.version <= ? and p.tenant is null
                 order by p.version desc fetch first %s rows only""";
         return jdbc.sql(sql.formatted(EngineViews.DEFINITIONS, EngineViews.DEPLOYMENTS, limit))
                 .params(runbook, number)
-                .query((row, index) -> new DeployedVersion(
-                        row.getString(1),
-                        runbook,
-                        row.getString(2),
-                        row.getInt(3),
-                        row.getString(4),
-                        row.getTimestamp(5).toInstant(),
-                        row.getString(6),
-                        row.getString(7)))
+                .query(MAPPER)
                 .list();
     }
 

@@ -1,10 +1,9 @@
 package io.quiesce.runbooks.release;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.runbooks.release.ReleaseState.Signature;
 import io.quiesce.runbooks.release.ReleaseState.SignatureKind;
 import java.time.Clock;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -13,29 +12,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class ReleaseRows {
 
-    private final JdbcClient jdbc;
+    private static final String SELECT =
+            "select kind, person, signed_at as at, comment_text as comment from runbook_release ";
+
+    private final SqlClient database;
     private final Clock clock;
 
     ReleaseRows(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.clock = clock;
     }
 
     void add(String digest, SignatureKind kind, String person, String comment) {
-        jdbc.sql("insert into runbook_release (digest, kind, person, signed_at, comment_text) values (?, ?, ?, ?, ?)")
-                .params(digest, kind.name(), person, clock.instant().atOffset(ZoneOffset.UTC), comment)
-                .update();
+        String sql =
+                "insert into runbook_release (digest, kind, person, signed_at, comment_text) values (?, ?, ?, ?, ?)";
+        database.update(sql, digest, kind, person, clock.instant(), comment);
     }
 
     List<Signature> of(String digest) {
-        return jdbc.sql("select * from runbook_release where digest = ? order by no")
-                .param(digest)
-                .query((row, index) -> new Signature(
-                        SignatureKind.valueOf(row.getString("kind")),
-                        row.getString("person"),
-                        row.getObject("signed_at", OffsetDateTime.class).toInstant(),
-                        row.getString("comment_text")))
-                .list();
+        return database.sql(SELECT + "where digest = ? order by no", digest).list(Signature.class);
     }
 
     boolean has(String digest, SignatureKind kind) {

@@ -104,7 +104,7 @@ final class StillInEffect implements RunOver {
             return false;
         }
         return reboot.isOver()
-                ? !command.sentAt().toInstant().isAfter(requestedAt)
+                ? !command.sentAt().isAfter(requestedAt)
                 : command.id().endsWith(".reboot");
     }
 

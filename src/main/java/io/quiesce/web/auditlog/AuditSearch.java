@@ -1,13 +1,13 @@
 package io.quiesce.web.auditlog;
 
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlClient.BoundStatement;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditCategory;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.IndexOfReasons;
 import io.quiesce.web.auditlog.IndexWalk.Position;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
@@ -58,24 +58,24 @@ public final class AuditSearch {
         }
     }
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final List<String> reasons;
 
-    AuditSearch(JdbcTemplate database) {
-        this.jdbc = JdbcClient.create(database);
-        this.reasons = Objects.requireNonNull(database.execute(IndexOfReasons::conditions));
+    AuditSearch(JdbcTemplate template) {
+        this.database = new SqlClient(JdbcClient.create(template));
+        this.reasons = Objects.requireNonNull(template.execute(IndexOfReasons::conditions));
     }
 
     /** @throws RequestRefused if the search continues after an entry that does not exist */
     public Found page(AuditQuery asked) {
         Optional<Instant> since = searchLimit(asked);
-        RunsByReason runs = RunsByReason.find(jdbc, reasons, asked);
+        RunsByReason runs = RunsByReason.find(database, reasons, asked);
         AuditQuery searched = since.map(asked::since).orElse(asked);
         RunsByReason ofPeriod =
                 runs.areMany() ? runsOfShortPeriod(searched).map(runs::among).orElse(runs) : runs;
         Supplier<List<IndexWalk>> matches = () -> {
-            List<IndexWalk> all = new ArrayList<>(IndexWalk.overMatches(jdbc, searched, ofPeriod));
-            since.ifPresent(any -> all.addAll(IndexWalk.overRuns(jdbc, asked, runs)));
+            List<IndexWalk> all = new ArrayList<>(IndexWalk.overMatches(database, searched, ofPeriod));
+            since.ifPresent(any -> all.addAll(IndexWalk.overRuns(database, asked, runs)));
             return all;
         };
         List<IndexWalk> walks = matches.get();
@@ -92,7 +92,7 @@ public final class AuditSearch {
      */
     public Supplier<List<AuditEntry>> all(AuditQuery query) {
         List<IndexWalk> walks =
-                shown(query, IndexWalk.overMatches(jdbc, query, RunsByReason.find(jdbc, reasons, query)));
+                shown(query, IndexWalk.overMatches(database, query, RunsByReason.find(database, reasons, query)));
         walks.forEach(IndexWalk::ahead);
         return () -> entries(take(walks, PAGE));
     }
@@ -102,26 +102,23 @@ public final class AuditSearch {
             return Optional.empty();
         }
         return newestOfPeriod("happened_at", query, 1, RECENT)
-                .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
-                .optional()
-                .filter(limit -> count(IndexWalk.overCandidates(jdbc, query).stream()) > MAX_COUNTED);
+                .optional(Instant.class)
+                .filter(limit -> count(IndexWalk.overCandidates(database, query).stream()) > MAX_COUNTED);
     }
 
     /** H2 compares each entry with each run of a word, so it pays to leave out the runs of other periods. */
     private Optional<Set<String>> runsOfShortPeriod(AuditQuery query) {
         int tooMany = 2 * RECENT;
-        List<String> runs = newestOfPeriod("run_id", query, tooMany, 0)
-                .query((row, index) -> row.getString(1))
-                .list();
+        List<String> runs = newestOfPeriod("run_id", query, tooMany, 0).list(String.class);
         return runs.size() < tooMany ? Optional.of(Set.copyOf(runs)) : Optional.empty();
     }
 
-    private JdbcClient.StatementSpec newestOfPeriod(String column, AuditQuery query, int limit, int offset) {
-        return jdbc.sql(
-                        "select %s from audit_event where happened_at >= ? and happened_at < ? order by happened_at desc limit %s offset %s"
-                                .formatted(column, limit, offset))
-                .param(query.from().orElse(Instant.EPOCH).atOffset(ZoneOffset.UTC))
-                .param(query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")).atOffset(ZoneOffset.UTC));
+    private BoundStatement newestOfPeriod(String column, AuditQuery query, int limit, int offset) {
+        String sql =
+                "select %s from audit_event where happened_at >= ? and happened_at < ? order by happened_at desc limit %s offset %s"
+                        .formatted(column, limit, offset);
+        return database.sql(
+                sql, query.from().orElse(Instant.EPOCH), query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")));
     }
 
     private static List<Tab> tabs(List<IndexWalk> walks) {
@@ -148,10 +145,10 @@ public final class AuditSearch {
         List<IndexWalk> walks =
                 all.stream().filter(walk -> query.shows(walk.category())).toList();
         if (query.has("before")) {
-            Position last = jdbc.sql("select happened_at, no from audit_event where no = ?")
-                    .param(Long.parseLong(query.value("before")))
-                    .query(Position.OF_ROW)
-                    .optional()
+            Position last = database.sql(
+                            "select happened_at as at, no from audit_event where no = ?",
+                            Long.parseLong(query.value("before")))
+                    .optional(Position.class)
                     .orElseThrow(() -> RequestRefused.unknown("entry", query.value("before")));
             walks.forEach(walk -> walk.startAfter(last));
         }
@@ -185,11 +182,10 @@ public final class AuditSearch {
         if (numbers.isEmpty()) {
             return List.of();
         }
-        return jdbc
-                .sql("select * from audit_event where no in (:numbers)")
+        return database
+                .sql("select " + AuditEntry.COLUMNS + " from audit_event where no in (:numbers)")
                 .param("numbers", numbers)
-                .query(AuditEntry::read)
-                .list()
+                .list(AuditEntry::read)
                 .stream()
                 .sorted(Comparator.comparing(AuditEntry::at)
                         .thenComparingLong(AuditEntry::no)

@@ -1,9 +1,9 @@
 package io.quiesce.web.auditlog;
 
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditCategory;
 import io.quiesce.record.audit.HostIndex;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Reads the matches of one category along one index, newest first and in batches. It holds no connection between two
@@ -26,18 +24,14 @@ final class IndexWalk {
     private static final List<String> INDEXED = List.of("forced", "node", "person", "cluster");
 
     /** An entry's place in the log. Imported entries have high numbers, so the time comes first. */
-    record Position(OffsetDateTime at, long no) {
+    record Position(Instant at, long no) {
 
-        static final Comparator<Position> NEWEST_FIRST = Comparator.comparing(
-                        Position::at, OffsetDateTime.timeLineOrder())
+        static final Comparator<Position> NEWEST_FIRST = Comparator.comparing(Position::at)
                 .thenComparingLong(Position::no)
                 .reversed();
-
-        static final RowMapper<Position> OF_ROW =
-                (row, index) -> new Position(row.getObject(1, OffsetDateTime.class), row.getLong(2));
     }
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final AuditCategory category;
     private final String source;
     private final String order;
@@ -48,8 +42,8 @@ final class IndexWalk {
     private boolean exhausted;
 
     /** @param filter the filter that picks the index; empty for the index of categories */
-    private IndexWalk(JdbcClient jdbc, AuditQuery query, String filter, String column, AuditCategory category) {
-        this.jdbc = jdbc;
+    private IndexWalk(SqlClient database, AuditQuery query, String filter, String column, AuditCategory category) {
+        this.database = database;
         this.category = category;
         this.source = "audit_event";
         List<String> others = new ArrayList<>(filters(query).skip(1).toList());
@@ -71,8 +65,8 @@ final class IndexWalk {
     }
 
     /** Reads along the index of runs, and sorts what it finds. */
-    private IndexWalk(JdbcClient jdbc, AuditQuery query, List<String> runs, AuditCategory category) {
-        this.jdbc = jdbc;
+    private IndexWalk(SqlClient database, AuditQuery query, List<String> runs, AuditCategory category) {
+        this.database = database;
         this.category = category;
         this.source = "audit_event";
         this.order = "happened_at desc, no desc";
@@ -83,8 +77,8 @@ final class IndexWalk {
     }
 
     /** Reads the decisions that have affected the query's host, and sorts them. */
-    private IndexWalk(JdbcClient jdbc, AuditQuery query) {
-        this.jdbc = jdbc;
+    private IndexWalk(SqlClient database, AuditQuery query) {
+        this.database = database;
         this.category = AuditCategory.DECISIONS;
         // an outer join makes H2 begin with the host
         this.source = "(%s) hosts left join audit_event on no = event_no".formatted(HostIndex.DECISIONS_OF_HOST);
@@ -96,23 +90,23 @@ final class IndexWalk {
     }
 
     /** Returns the walks that together find all matches, in every category. */
-    static List<IndexWalk> overMatches(JdbcClient jdbc, AuditQuery query, RunsByReason runs) {
-        List<IndexWalk> walks = overCandidates(jdbc, query);
+    static List<IndexWalk> overMatches(SqlClient database, AuditQuery query, RunsByReason runs) {
+        List<IndexWalk> walks = overCandidates(database, query);
         walks.forEach(walk -> walk.checkWords(query, runs));
         return walks;
     }
 
     /** Returns the walks over the matches in the runs that a word has found by their reason, if those are few. */
-    static List<IndexWalk> overRuns(JdbcClient jdbc, AuditQuery query, RunsByReason runs) {
+    static List<IndexWalk> overRuns(SqlClient database, AuditQuery query, RunsByReason runs) {
         List<IndexWalk> walks = new ArrayList<>();
         for (AuditCategory category :
                 runs.few().isEmpty() ? List.<AuditCategory>of() : List.of(AuditCategory.values())) {
-            IndexWalk walk = new IndexWalk(jdbc, query, runs.few(), category);
+            IndexWalk walk = new IndexWalk(database, query, runs.few(), category);
             walk.checkWords(query, runs);
             walks.add(walk);
         }
         if (query.has("node") && !runs.few().isEmpty()) {
-            IndexWalk decisions = new IndexWalk(jdbc, query);
+            IndexWalk decisions = new IndexWalk(database, query);
             decisions.checkWords(query, runs);
             walks.add(decisions);
         }
@@ -120,16 +114,16 @@ final class IndexWalk {
     }
 
     /** Returns the walks over the entries that match all filters but the text. */
-    static List<IndexWalk> overCandidates(JdbcClient jdbc, AuditQuery query) {
+    static List<IndexWalk> overCandidates(SqlClient database, AuditQuery query) {
         String filter = filters(query).findFirst().orElse("");
         List<IndexWalk> walks = new ArrayList<>();
         for (String column : filter.equals("person") ? List.of("person", "second_person") : List.of(filter)) {
             for (AuditCategory category : AuditCategory.values()) {
-                walks.add(new IndexWalk(jdbc, query, filter, column, category));
+                walks.add(new IndexWalk(database, query, filter, column, category));
             }
         }
         if (query.has("node")) {
-            walks.add(new IndexWalk(jdbc, query));
+            walks.add(new IndexWalk(database, query));
         }
         return walks;
     }
@@ -150,8 +144,8 @@ final class IndexWalk {
     }
 
     private void checkPeriod(AuditQuery query) {
-        query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
-        query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
+        query.from().ifPresent(from -> where("happened_at >= ?", from));
+        query.to().ifPresent(to -> where("happened_at < ?", to));
     }
 
     private void checkWords(AuditQuery query, RunsByReason runs) {
@@ -191,11 +185,11 @@ final class IndexWalk {
             });
             // only a batch that starts at the newest entry is counted
             int size = (last == null ? AuditSearch.MAX_COUNTED : AuditSearch.PAGE) + 1;
-            batch.addAll(jdbc.sql("select happened_at, no from %s where %s order by %s limit %s"
-                            .formatted(source, String.join(" and ", all), order, size))
-                    .params(parameters)
-                    .query(Position.OF_ROW)
-                    .list());
+            batch.addAll(database.sql(
+                            "select happened_at as at, no from %s where %s order by %s limit %s"
+                                    .formatted(source, String.join(" and ", all), order, size),
+                            parameters.toArray())
+                    .list(Position.class));
             exhausted = batch.size() < size;
             last = batch.peekLast();
         }

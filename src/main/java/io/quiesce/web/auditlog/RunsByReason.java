@@ -1,5 +1,6 @@
 package io.quiesce.web.auditlog;
 
+import io.quiesce.core.database.SqlClient;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The runs whose reason has a word of a search. Such a word matches each event of the run. A child run has the reason of
@@ -28,7 +28,7 @@ record RunsByReason(Map<String, List<String>> byWord) {
             order by kind desc, no desc limit %s)""";
 
     /** @param indexed the conditions of the indexes that hold the reasons */
-    static RunsByReason find(JdbcClient jdbc, List<String> indexed, AuditQuery query) {
+    static RunsByReason find(SqlClient database, List<String> indexed, AuditQuery query) {
         Map<String, List<String>> byWord = new HashMap<>();
         String sql = indexed.stream()
                 .map(condition -> NEWEST.formatted(condition, MAX_RUNS))
@@ -37,11 +37,10 @@ record RunsByReason(Map<String, List<String>> byWord) {
         for (String word : query.words()) {
             byWord.put(
                     word,
-                    jdbc.sql(sql)
+                    database.sql(sql)
                             .param("digits", pattern(longestNumber(word)))
                             .param("word", pattern(word))
-                            .query((row, index) -> row.getString(1))
-                            .list());
+                            .list(String.class));
         }
         return new RunsByReason(byWord);
     }

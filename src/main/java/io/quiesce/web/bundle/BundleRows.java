@@ -5,9 +5,10 @@ import io.quiesce.core.api.SupportBundle.BundledStep;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Sections;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.web.evidence.Evidence;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,11 +27,11 @@ final class BundleRows {
     private static final int MAX_OUTPUT = 1024 * 1024;
     private static final int MAX_TEXT = 64 * 1024;
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final Evidence evidence;
 
     BundleRows(JdbcClient jdbc, Evidence evidence) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.evidence = evidence;
     }
 
@@ -71,34 +72,33 @@ final class BundleRows {
     }
 
     private List<String> texts(String sql, Collection<String> ids) {
-        return jdbc.sql(sql).param("ids", ids).query(String.class).list();
+        return database.sql(sql).param("ids", ids).list(String.class);
     }
 
     long count(String table, List<String> runs) {
-        return jdbc.sql("select count(*) from " + table + " where root_id in (:ids)")
+        return database.sql("select count(*) from " + table + " where root_id in (:ids)")
                 .param("ids", runs)
-                .query(Long.class)
-                .single();
+                .single(Long.class);
     }
 
     record WorkStep(String workId, BundledStep step) {}
 
     /** The newest first. */
     List<WorkStep> steps(List<String> runs) {
-        return jdbc.sql(
-                        """
+        String sql =
+                """
                 select root_id, step, state, problem, case when outcome like '%%"failure":{%%' then outcome end, id from work
                 where root_id in (:ids) order by created_at desc fetch first %d rows only"""
-                                .formatted(MAX_ROWS))
+                        .formatted(MAX_ROWS);
+        return database.sql(sql)
                 .param("ids", runs)
-                .query((row, index) -> new WorkStep(
+                .list((row, index) -> new WorkStep(
                         row.getString(6),
                         new BundledStep(
                                 row.getString(1),
                                 row.getString(2),
                                 row.getString(3),
-                                problem(row.getString(4), row.getString(5)))))
-                .list();
+                                problem(row.getString(4), row.getString(5)))));
     }
 
     private static String problem(@Nullable String incident, @Nullable String outcome) {
@@ -121,10 +121,9 @@ final class BundleRows {
     }
 
     private List<Long> numbers(String sql, List<String> runs) {
-        return jdbc.sql(sql + " order by 1 desc fetch first " + MAX_ROWS + " rows only")
+        return database.sql(sql + " order by 1 desc fetch first " + MAX_ROWS + " rows only")
                 .param("ids", runs)
-                .query(Long.class)
-                .list();
+                .list(Long.class);
     }
 
     void forEachSource(List<String> runs, Consumer<CommandSource> action) {
@@ -133,7 +132,7 @@ final class BundleRows {
                 select no, root_id, work_id, command_id, node, by_user, script_sha256,
                     case when script_sha256 is null then '' else line end as script_line
                 from command where root_id in (:ids)""";
-        jdbc.sql(sql).param("ids", runs).query(row -> {
+        database.sql(sql).param("ids", runs).forEachRow(row -> {
             String work = row.getString("work_id");
             action.accept(new CommandSource(
                     row.getLong("no"),
@@ -146,15 +145,14 @@ final class BundleRows {
     }
 
     BundledCommand command(long number) {
-        CommandRow row = jdbc.sql(
+        CommandRow row = database.sql(
                         """
-                select root_id, work_id, command_id, step, node, kind, line, sent_at, outcome, exit_code,
-                    coalesce(detail, '') as detail, coalesce(o.bytes, 0) as bytes
-                from command c left join command_output o on o.command_no = c.no and o.stream = 'out'
-                where c.no = ?""")
-                .param(number)
-                .query(CommandRow.class)
-                .single();
+                        select root_id, work_id, command_id, step, node, kind, line, sent_at, outcome, exit_code,
+                            coalesce(detail, '') as detail, coalesce(o.bytes, 0) as bytes
+                        from command c left join command_output o on o.command_no = c.no and o.stream = 'out'
+                        where c.no = ?""",
+                        number)
+                .single(CommandRow.class);
         String out = wholeLines(evidence.output(row.rootId(), number, "out").orElse(""), MAX_OUTPUT);
         String err = wholeLines(evidence.output(row.rootId(), number, "err").orElse(""), MAX_TEXT);
         return new BundledCommand(
@@ -165,7 +163,7 @@ final class BundleRows {
                 label(row.rootId(), row.workId(), row.node(), row.commandId()),
                 row.kind(),
                 wholeLines(Sections.probes(row.line()), MAX_TEXT),
-                row.sentAt().toInstant(),
+                row.sentAt(),
                 row.outcome(),
                 row.exitCode(),
                 row.detail(),
@@ -189,7 +187,7 @@ final class BundleRows {
             String node,
             String kind,
             String line,
-            OffsetDateTime sentAt,
+            Instant sentAt,
             @Nullable String outcome,
             @Nullable Integer exitCode,
             String detail,

@@ -2,6 +2,7 @@ package io.quiesce.web.control;
 
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
@@ -14,7 +15,6 @@ import io.quiesce.web.search.LastRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -113,7 +113,7 @@ final class OldRuns {
     private final ObjectProvider<NeededRuns> needed;
     private final LastRuns lastRuns;
     private final HistoryService history;
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Seals seals;
@@ -137,7 +137,7 @@ final class OldRuns {
         this.needed = needed;
         this.lastRuns = lastRuns;
         this.history = history;
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.transaction = new TransactionTemplate(transactions);
         this.clock = clock;
         this.seals = seals;
@@ -190,7 +190,7 @@ final class OldRuns {
         // first, so that no kill leaves a removal without a seal
         seals.sealRemoval(old);
         int removed = remove(old, stay);
-        delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
+        delete("refused_attempt", "refused_at < ?", before);
         return removed;
     }
 
@@ -200,10 +200,7 @@ final class OldRuns {
         if (!surplus.isEmpty()) {
             remove(surplus, neededRuns());
         }
-        delete(
-                "script_text",
-                UNUSED_SCRIPTS,
-                Instant.now(clock).minus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC));
+        delete("script_text", UNUSED_SCRIPTS, Instant.now(clock).minus(Duration.ofDays(1)));
     }
 
     private Set<String> neededRuns() {
@@ -221,34 +218,29 @@ final class OldRuns {
     }
 
     private List<String> candidates(Instant before, int atMost) {
-        List<String> candidates = new ArrayList<>(
-                jdbc.sql("select id from run where ended_at <= ? order by ended_at fetch first %d rows only"
-                                .formatted(atMost))
-                        .param(before.atOffset(ZoneOffset.UTC))
-                        .query(String.class)
-                        .list());
+        List<String> candidates = new ArrayList<>(database.sql(
+                        "select id from run where ended_at <= ? order by ended_at fetch first %d rows only"
+                                .formatted(atMost),
+                        before)
+                .list(String.class));
         // the history alone may have been deleted with a deployment
-        candidates.addAll(jdbc.sql(
+        candidates.addAll(database.sql(
                         """
                         select w.root_id from work w
                         where not exists (select 1 from run r where r.id = w.root_id)
                         group by w.root_id
                         having max(w.created_at) < ?
                         fetch first %d rows only"""
-                                .formatted(atMost))
-                .param(before.atOffset(ZoneOffset.UTC))
-                .query(String.class)
-                .list());
+                                .formatted(atMost),
+                        before)
+                .list(String.class));
         return candidates;
     }
 
     /** Removes a run completely. Returns false if it still has a cluster lock, an execution or unfinished work. */
     private boolean remove(String run) {
         // waits for another engine that is removing the same run
-        jdbc.sql("select id from run where id = ? for update")
-                .param(run)
-                .query(String.class)
-                .optional();
+        database.sql("select id from run where id = ? for update", run).optional(String.class);
         if (isInUse(run)) {
             return false;
         }
@@ -272,9 +264,7 @@ final class OldRuns {
         }
         // its plan-only children become routine runs like any other, which are removed soon
         delete("child_run", "parent_id = ?", run);
-        jdbc.sql("update run set parent_id = null, is_turn = false where parent_id = ?")
-                .param(run)
-                .update();
+        database.update("update run set parent_id = null, is_turn = false where parent_id = ?", run);
         delete("machine", OUTDATED_MACHINES, run);
         return true;
     }
@@ -288,12 +278,10 @@ final class OldRuns {
                     + (select count(*) from run where id = :run and ended_at is null)
                      + (select count(*) from work where root_id = :run
                         and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""";
-        return jdbc.sql(uses).param("run", run).query(Long.class).single() > 0;
+        return database.sql(uses).param("run", run).single(Long.class) > 0;
     }
 
     private int delete(String table, String condition, Object value) {
-        return jdbc.sql("delete from " + table + " where " + condition)
-                .param(value)
-                .update();
+        return database.update("delete from " + table + " where " + condition, value);
     }
 }

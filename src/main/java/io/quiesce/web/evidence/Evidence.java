@@ -1,11 +1,11 @@
 package io.quiesce.web.evidence;
 
-import static java.time.ZoneOffset.UTC;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Sha256;
+import io.quiesce.core.database.SqlClient;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Repetition;
@@ -15,7 +15,6 @@ import io.quiesce.web.evidence.LeftOut.Treatment;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,43 +69,36 @@ public final class Evidence {
     static final String UNKNOWN = "outcome in ('timed out', 'connection lost')";
     static final String UNDERWAY = "outcome is null";
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
     private final BugReports reports;
     private final Decisions decisions;
 
     Evidence(JdbcClient jdbc, BugReports reports, Decisions decisions) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
         this.reports = reports;
         this.decisions = decisions;
     }
 
     /** The drains of a run, in the order in which each was last sampled. */
     public List<String> drains(String runId) {
-        return jdbc.sql("select drain from sample where root_id = ? group by drain order by max(no)")
-                .param(runId)
-                .query(String.class)
-                .list();
+        return database.sql("select drain from sample where root_id = ? group by drain order by max(no)", runId)
+                .list(String.class);
     }
 
     /** Maps each drain to the time of its last sample. */
     public Map<String, Instant> drainTimes(String runId) {
-        Map<String, Instant> times = new TreeMap<>();
-        jdbc.sql("select drain, max(taken_at) from sample where root_id = ? group by drain")
-                .param(runId)
-                .query(row -> {
-                    times.put(row.getString(1), row.getTimestamp(2).toInstant());
-                });
-        return times;
+        String sql = "select drain, max(taken_at) from sample where root_id = ? group by drain";
+        return new TreeMap<>(database.sql(sql, runId).toMap(String.class, Instant.class));
     }
 
-    /** Returns a drain with its latest {@code atMost} samples. */
+    /** Returns a drain with its latest {@code limit} samples. */
     public DrainChart drain(String runId, String name, int atMost) {
         List<ChartSample> newestFirst = samples(runId, name, atMost);
-        LatestSample last = jdbc.sql(
-                        "select rest, sentence from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
-                .params(runId, name)
-                .query(LatestSample.class)
-                .single();
+        LatestSample last = database.sql(
+                        "select rest, sentence from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only",
+                        runId,
+                        name)
+                .single(LatestSample.class);
         List<long[]> points = new ArrayList<>();
         newestFirst.forEach(sample -> points.add(new long[] {sample.at().toEpochMilli(), sample.left()}));
         Collections.reverse(points);
@@ -127,16 +119,13 @@ public final class Evidence {
     private record ChartSample(Instant at, long left, long total, String unit) {}
 
     private List<ChartSample> samples(String runId, String drain, int atMost) {
-        return jdbc.sql(
-                        """
-                        select taken_at, remaining, total, unit from sample
-                        where root_id = ? and drain = ?
-                        order by no desc fetch first %s rows only"""
-                                .formatted(atMost))
-                .params(runId, drain)
-                .query((row, index) -> new ChartSample(
-                        row.getTimestamp(1).toInstant(), row.getLong(2), row.getLong(3), row.getString(4)))
-                .list();
+        String sql =
+                """
+                select taken_at as at, remaining as "left", total, unit from sample
+                where root_id = ? and drain = ?
+                order by no desc fetch first %s rows only"""
+                        .formatted(atMost);
+        return database.sql(sql, runId, drain).list(ChartSample.class);
     }
 
     private static JsonNode jsonOrText(String stored) {
@@ -144,11 +133,10 @@ public final class Evidence {
     }
 
     public long count(String runId, CommandQuery query) {
-        return jdbc.sql("select count(*) from command c where root_id = :root" + query.condition())
+        return database.sql("select count(*) from command c where root_id = :root" + query.condition())
                 .param("root", runId)
-                .params(query.parameters())
-                .query(Long.class)
-                .single();
+                .namedParams(query.parameters())
+                .single(Long.class);
     }
 
     /**
@@ -159,27 +147,23 @@ public final class Evidence {
      */
     public List<ListedCommand> commands(
             String runId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
-        List<ListedCommand> sent = jdbc.sql(
+        List<ListedCommand> sent = database.sql(
                         "%s where root_id = :root and no < :before%s order by root_id desc, no desc fetch first %s rows only"
                                 .formatted(COMMANDS, query.condition(), atMost))
                 .param("root", runId)
                 .param("before", before)
-                .params(query.parameters())
-                .query(commandRows(names))
-                .list();
+                .namedParams(query.parameters())
+                .list(commandRows(names));
         return withOutputs(sent, FIRST_CHARACTERS);
     }
 
     /**
      * Returns the next commands after number {@code after}, the oldest first, with their whole stored output. It returns
-     * fewer than {@code atMost} if they are large, so only an empty list marks the end.
+     * fewer than {@code limit} if they are large, so only an empty list marks the end.
      */
     public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
         String next = " where root_id = ? and no > ? order by root_id, no fetch first ? rows only";
-        List<Long> sizes = jdbc.sql(SIZES + next)
-                .params(runId, after, atMost)
-                .query((row, index) -> row.getLong(1))
-                .list();
+        List<Long> sizes = database.sql(SIZES + next, runId, after, atMost).list(Long.class);
         int count = 0;
         for (long bytes = 0; count < sizes.size() && bytes < BYTES_AT_ONCE; count++) {
             bytes += sizes.get(count);
@@ -187,10 +171,8 @@ public final class Evidence {
         if (count == 0) {
             return List.of();
         }
-        List<ListedCommand> sent = jdbc.sql(COMMANDS + next)
-                .params(runId, after, count)
-                .query(commandRows(names))
-                .list();
+        List<ListedCommand> sent =
+                database.sql(COMMANDS + next, runId, after, count).list(commandRows(names));
         return withOutputs(sent, ALL_CHARACTERS);
     }
 
@@ -199,10 +181,9 @@ public final class Evidence {
         if (numbers.isEmpty()) {
             return List.of();
         }
-        List<ListedCommand> sent = jdbc.sql(COMMANDS + " where no in (:numbers)")
+        List<ListedCommand> sent = database.sql(COMMANDS + " where no in (:numbers)")
                 .param("numbers", numbers)
-                .query(commandRows(names))
-                .list();
+                .list(commandRows(names));
         return withOutputs(sent, FIRST_CHARACTERS);
     }
 
@@ -219,25 +200,24 @@ public final class Evidence {
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
     public List<CommandTally> grid(String runId, UnaryOperator<String> names) {
-        return jdbc.sql(
-                        """
-                        select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
-                            sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end)
-                        from command
-                        where root_id = ?
-                        group by node, step
-                        order by min(no)"""
-                                .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY))
-                .param(runId)
-                .query((row, index) -> new CommandTally(
+        String sql =
+                """
+                select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
+                    sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end)
+                from command
+                where root_id = ?
+                group by node, step
+                order by min(no)"""
+                        .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY);
+        return database.sql(sql, runId)
+                .list((row, index) -> new CommandTally(
                         row.getString(1),
                         row.getString(2),
                         names.apply(row.getString(2)),
                         row.getLong(3),
                         row.getLong(4),
                         row.getLong(5),
-                        row.getLong(6)))
-                .list();
+                        row.getLong(6)));
     }
 
     /** Hashes each input once, although many commands send the same program. */
@@ -248,9 +228,8 @@ public final class Evidence {
 
     private static ListedCommand command(ResultSet row, @Nullable InputDigest input, UnaryOperator<String> names)
             throws SQLException {
-        Instant sent = row.getTimestamp("sent_at").toInstant();
-        Timestamp end = row.getTimestamp("ended_at");
-        Instant ended = end == null ? null : end.toInstant();
+        Instant sent = SqlTimes.read(row, "sent_at");
+        Instant ended = SqlTimes.readOrNull(row, "ended_at");
         String step = row.getString("step");
         return new ListedCommand(
                 row.getLong("no"),
@@ -292,102 +271,94 @@ public final class Evidence {
 
     private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
         Map<String, ListedOutput> outputs = new HashMap<>();
-        jdbc.sql(
-                        """
-                        select command_no, stream, substring(text from 1 for %s) as beginning,
-                            char_length(text) as kept, bytes, sha256, repeats
-                        from command_output
-                        where command_no in (:numbers)"""
-                                .formatted(characters))
-                .param("numbers", numbers)
-                .query(row -> {
-                    // an exported file cannot fetch the lines that an output repeats
-                    boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;
-                    boolean cut = row.getLong("kept") > characters || offersRepeated;
-                    outputs.put(
-                            row.getLong("command_no") + " " + row.getString("stream"),
-                            new ListedOutput(
-                                    row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
-                });
+        String sql =
+                """
+                select command_no, stream, substring(text from 1 for %s) as beginning,
+                    char_length(text) as kept, bytes, sha256, repeats
+                from command_output
+                where command_no in (:numbers)"""
+                        .formatted(characters);
+        database.sql(sql).param("numbers", numbers).forEachRow(row -> {
+            // an exported file cannot fetch the lines that an output repeats
+            boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;
+            boolean cut = row.getLong("kept") > characters || offersRepeated;
+            outputs.put(
+                    row.getLong("command_no") + " " + row.getString("stream"),
+                    new ListedOutput(row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
+        });
         return outputs;
     }
 
     /** Returns the whole stored text of one output stream; empty if the run has no such output. */
     public Optional<String> output(String runId, long number, String stream) {
-        return jdbc.sql(
-                        """
-                        select o.text, earlier.text as repeated from command c
-                        join command_output o on o.command_no = c.no
-                        left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
-                        where c.root_id = ? and c.no = ? and o.stream = ?""")
-                .params(runId, number, stream)
-                .query((row, index) -> row.getString("repeated") == null
+        String sql =
+                """
+                select o.text, earlier.text as repeated from command c
+                join command_output o on o.command_no = c.no
+                left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
+                where c.root_id = ? and c.no = ? and o.stream = ?""";
+        return database.sql(sql, runId, number, stream)
+                .optional((row, index) -> row.getString("repeated") == null
                         ? row.getString("text")
-                        : Repetition.whole(row.getString("text"), row.getString("repeated")))
-                .optional();
+                        : Repetition.whole(row.getString("text"), row.getString("repeated")));
     }
 
     /** Returns a command's standard input, or the text of its script; empty if it had neither. */
     public Optional<String> input(String runId, long number) {
-        return jdbc.sql(
-                        """
-                        select coalesce(t.text, c.input) from command c
-                        left join script_text t on t.sha256 = c.script_sha256
-                        where c.root_id = ? and c.no = ? and (c.input <> '' or t.sha256 is not null)""")
-                .params(runId, number)
-                .query(String.class)
-                .optional();
+        String sql =
+                """
+                select coalesce(t.text, c.input) from command c
+                left join script_text t on t.sha256 = c.script_sha256
+                where c.root_id = ? and c.no = ? and (c.input <> '' or t.sha256 is not null)""";
+        return database.sql(sql, runId, number).optional(String.class);
     }
 
     /** Returns the distinct standard inputs and scripts of a run's commands. */
     public List<ExportedInput> inputs(String runId) {
         // appending '' makes PostgreSQL decompress each input once, and not for each comparison
-        return jdbc.sql(
-                        """
-                        select distinct input || '' from command where root_id = :root and input <> ''
-                        union all
-                        select text from script_text
-                        where sha256 in (select script_sha256 from command where root_id = :root)""")
+        String sql =
+                """
+                select distinct input || '' from command where root_id = :root and input <> ''
+                union all
+                select text from script_text
+                where sha256 in (select script_sha256 from command where root_id = :root)""";
+        return database.sql(sql)
                 .param("root", runId)
-                .query((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)))
-                .list();
+                .list((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)));
     }
 
     /** Returns the latest decisions, the newest first. */
     public List<ListedDecision> decisions(String runId, int atMost, UnaryOperator<String> names) {
-        return jdbc.sql(
-                        """
-                        select no, decided_at, task, person, choice, comment_text,
-                            coalesce(nullif(choice_label, ''), choice) as label
-                        from decision
-                        where root_id = ?
-                        order by no desc fetch first %s rows only"""
-                                .formatted(atMost))
-                .param(runId)
-                .query((row, index) -> decision(row, names))
-                .list();
+        String sql =
+                """
+                select no, decided_at, task, person, choice, comment_text,
+                    coalesce(nullif(choice_label, ''), choice) as label
+                from decision
+                where root_id = ?
+                order by no desc fetch first %s rows only"""
+                        .formatted(atMost);
+        return database.sql(sql, runId).list((row, index) -> decision(row, names));
     }
 
     /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
     public List<ChildDecision> decisionsOfChildren(String runId, int atMost, UnaryOperator<String> names) {
-        return jdbc.sql(
-                        """
-                        select root_id, no, decided_at, task, person, choice, comment_text,
-                            coalesce(nullif(choice_label, ''), choice) as label
-                        from child_run k join decision d on d.root_id = k.child_id
-                        where k.parent_id = ?
-                            and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
-                        order by no desc fetch first %s rows only"""
-                                .formatted(atMost))
-                .param(runId)
-                .query((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)))
-                .list();
+        String sql =
+                """
+                select root_id, no, decided_at, task, person, choice, comment_text,
+                    coalesce(nullif(choice_label, ''), choice) as label
+                from child_run k join decision d on d.root_id = k.child_id
+                where k.parent_id = ?
+                    and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
+                order by no desc fetch first %s rows only"""
+                        .formatted(atMost);
+        return database.sql(sql, runId)
+                .list((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)));
     }
 
     private static ListedDecision decision(ResultSet row, UnaryOperator<String> names) throws SQLException {
         return new ListedDecision(
                 row.getLong("no"),
-                row.getTimestamp("decided_at").toInstant(),
+                SqlTimes.read(row, "decided_at"),
                 row.getString("task"),
                 names.apply(row.getString("task")),
                 row.getString("person"),
@@ -401,25 +372,25 @@ public final class Evidence {
      * has only probed is left out.
      */
     public List<ChildChange> changesOfChildren(String runId, UnaryOperator<String> names) {
-        return jdbc.sql(
-                        """
-                        select c.root_id, min(c.sent_at), c.node, c.step, max(c.sentence), max(substring(o.text, 1, 4000))
-                        from child_run k join command c on c.root_id = k.child_id
-                        left join command_output o on o.command_no = c.no and c.exit_code = 0 and o.text like '%%done: %%'
-                        where k.parent_id = ? and k.planned_id is not null and %s
-                          and (c.kind <> 'stop' or exists (
-                            select 1 from command a where a.root_id = c.root_id and a.node = c.node and a.kind = 'act'))
-                        group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
-                                .formatted(ACTS))
-                .param(runId)
-                .query((row, index) -> new ChildChange(
+        String sql =
+                """
+                select c.root_id, min(c.sent_at) as sent_at, c.node, c.step,
+                       max(c.sentence), max(substring(o.text, 1, 4000))
+                from child_run k join command c on c.root_id = k.child_id
+                left join command_output o on o.command_no = c.no and c.exit_code = 0 and o.text like '%%done: %%'
+                where k.parent_id = ? and k.planned_id is not null and %s
+                  and (c.kind <> 'stop' or exists (
+                    select 1 from command a where a.root_id = c.root_id and a.node = c.node and a.kind = 'act'))
+                group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
+                        .formatted(ACTS);
+        return database.sql(sql, runId)
+                .list((row, index) -> new ChildChange(
                         row.getString(1),
-                        row.getTimestamp(2).toInstant(),
+                        SqlTimes.read(row, "sent_at"),
                         row.getString(3),
                         ChildChange.inWords(
                                 row.getString(6),
-                                Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4))))))
-                .list();
+                                Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4))))));
     }
 
     /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
@@ -433,24 +404,15 @@ public final class Evidence {
     private Optional<LeftOut> leftOut(String runId, Decision decision, Treatment way) {
         String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
         String person = decision.confirmedBy().orElse(decision.person());
-        return jdbc
-                .sql(
-                        """
-                        select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
-                            d.decided_at as at, d.question is not null as typed
-                        from decision d
-                        join ACT_HI_TASKINST t on t.ID_ = d.task_id
-                        join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
-                        where d.root_id = ? and d.task_id = ?""")
-                .params(runId, taskId)
-                .query((row, index) -> new AnsweredTask(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getTimestamp(3).toInstant(),
-                        row.getTimestamp(4).toInstant(),
-                        row.getBoolean(5)))
-                .list()
-                .stream()
+        String sql =
+                """
+                select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
+                    d.decided_at as at, d.question is not null as typed
+                from decision d
+                join ACT_HI_TASKINST t on t.ID_ = d.task_id
+                join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
+                where d.root_id = ? and d.task_id = ?""";
+        return database.sql(sql, runId, taskId).list(AnsweredTask.class).stream()
                 .findFirst()
                 .map(task -> new LeftOut(
                         task.instance(),
@@ -473,15 +435,14 @@ public final class Evidence {
         }
         boolean isBySet =
                 way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
-        return jdbc.sql(
-                        """
-                        select remaining, unit from sample
-                        where root_id = ? and taken_at between ? and ?
-                        order by no desc fetch first 1 rows only""")
-                .params(runId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
-                .query((row, index) ->
-                        DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
-                .optional();
+        String sql =
+                """
+                select remaining, unit from sample
+                where root_id = ? and taken_at between ? and ?
+                order by no desc fetch first 1 rows only""";
+        return database.sql(sql, runId, answer.since(), answer.at())
+                .optional((row, index) ->
+                        DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)));
     }
 
     public long decisionCount(String runId) {
@@ -493,42 +454,32 @@ public final class Evidence {
     }
 
     private long count(String sql, String runId) {
-        return jdbc.sql(sql).param(runId).query(Long.class).single();
+        return database.sql(sql, runId).single(Long.class);
     }
 
     /** Returns the sequence flows in the order in which the run took them. */
     public List<TakenFlow> path(String runId) {
-        return jdbc.sql("select instance_id, flow, taken_at from path where root_id = ? order by no")
-                .param(runId)
-                .query((row, index) -> new TakenFlow(
-                        row.getString("instance_id"),
-                        row.getString("flow"),
-                        row.getTimestamp("taken_at").toInstant()))
-                .list();
+        String sql = "select instance_id as instance, flow, taken_at as at from path where root_id = ? order by no";
+        return database.sql(sql, runId).list(TakenFlow.class);
     }
 
     /** Returns the data that a task showed when a person answered it; empty if the run has no such decision. */
     public Optional<JsonNode> formValues(String runId, long number) {
-        return jdbc.sql("select shown from decision where root_id = ? and no = ?")
-                .params(runId, number)
-                .query(String.class)
-                .optional()
+        return database.sql("select shown from decision where root_id = ? and no = ?", runId, number)
+                .optional(String.class)
                 .map(Evidence::jsonOrText)
                 .map(ShownTables::asInForm);
     }
 
     /** Returns the latest notes, the newest first. */
     public List<ListedNote> notes(String runId, int atMost) {
-        return jdbc.sql(
-                        """
-                        select noted_at, text from note
-                        where root_id = ?
-                        order by no desc fetch first %s rows only"""
-                                .formatted(atMost))
-                .param(runId)
-                .query((row, index) ->
-                        new ListedNote(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
-                .list();
+        String sql =
+                """
+                select noted_at as at, text from note
+                where root_id = ?
+                order by no desc fetch first %s rows only"""
+                        .formatted(atMost);
+        return database.sql(sql, runId).list(ListedNote.class);
     }
 
     public List<ListedReport> reports(String runId) {

@@ -1,5 +1,6 @@
 package io.quiesce.web.history;
 
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.SpanKind;
@@ -53,10 +54,11 @@ public final class ActivityQueries {
 
     private static final String SPANS =
             """
-            select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_),
-                max(END_TIME_), count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),
+            select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_) as started_at, max(END_TIME_) as ended_at,
+                   count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),
                 coalesce(sum(DURATION_), 0)
-            from (select A.*, count(*) over (partition by PROC_INST_ID_, ACT_ID_) as TIMES_
+            from (select ID_, PROC_INST_ID_, ACT_ID_, ACT_NAME_, ACT_TYPE_, START_TIME_, END_TIME_, ACT_INST_STATE_,
+                         DURATION_, count(*) over (partition by PROC_INST_ID_, ACT_ID_) as TIMES_
                 from ACT_HI_ACTINST A
                 where ROOT_PROC_INST_ID_ = :root and (ACT_TYPE_ in ('serviceTask', 'userTask', 'callActivity')
                     or (ACT_TYPE_ like '%%EndEvent' and ID_ in (select activity_instance_id from work where root_id = :root)))) V
@@ -262,8 +264,8 @@ public final class ActivityQueries {
                     case "callActivity" -> SpanKind.phase;
                     default -> SpanKind.step;
                 },
-                row.getTimestamp(5).toInstant(),
-                over ? row.getTimestamp(6).toInstant() : null,
+                SqlTimes.read(row, "started_at"),
+                over ? SqlTimes.read(row, "ended_at") : null,
                 times,
                 row.getLong(10),
                 row.getLong(9) == times);
@@ -279,7 +281,7 @@ public final class ActivityQueries {
                         .formatted(INSTANCES);
         return jdbc.sql(sql)
                 .param("root", runId)
-                .query((row, index) -> row.getTimestamp(1).toInstant())
+                .query((row, index) -> SqlTimes.read(row, "DUEDATE_"))
                 .optional();
     }
 
@@ -320,7 +322,7 @@ public final class ActivityQueries {
                         row.getString(2).replace("#multiInstanceBody", ""),
                         row.getString(3),
                         row.getString(4),
-                        row.getTimestamp(5).toInstant()));
+                        SqlTimes.read(row, "INCIDENT_TIMESTAMP_")));
     }
 
     /** The user tasks that wait for a person, the oldest first. */
@@ -351,7 +353,7 @@ public final class ActivityQueries {
                 row.getString("PROC_INST_ID_"),
                 row.getString("TASK_DEF_KEY_"),
                 row.getString("LABEL"),
-                row.getTimestamp("CREATE_TIME_").toInstant(),
+                SqlTimes.read(row, "CREATE_TIME_"),
                 row.getString("ASSIGNEE_"),
                 List.copyOf(groups));
     }

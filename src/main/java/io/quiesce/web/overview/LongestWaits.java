@@ -2,6 +2,7 @@ package io.quiesce.web.overview;
 
 import io.quiesce.automation.notifications.message.NoticeQuestion;
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.PlainWordings;
@@ -112,7 +113,7 @@ public final class LongestWaits {
     }
 
     private static IncidentOfRun incident(ResultSet row, int index) throws SQLException {
-        Instant since = row.getTimestamp(6).toInstant();
+        Instant since = SqlTimes.read(row, "since");
         RunIncident incident = new RunIncident(row.getString(3), row.getString(4), row.getString(5), since);
         return new IncidentOfRun(row.getString(1), row.getString(2), incident);
     }

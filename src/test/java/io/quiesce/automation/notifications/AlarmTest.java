@@ -1,7 +1,6 @@
 package io.quiesce.automation.notifications;
 
 import static io.quiesce.automation.notifications.message.Notices.THREE;
-import static io.quiesce.record.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -11,6 +10,7 @@ import io.quiesce.automation.notifications.channels.Receivers;
 import io.quiesce.automation.notifications.channels.ReceiversTest;
 import io.quiesce.automation.notifications.message.NoticeChannel;
 import io.quiesce.automation.notifications.message.NoticeStage;
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,9 +29,13 @@ class AlarmTest {
             "quiesce.notices.groups.operator.mail", "olga@example.org",
             "quiesce.notices.groups.operator.webhook", "https://alerts.example.org/");
 
-    private final DataSource database = migratedDatabase();
+    private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final NoticeRows rows = new NoticeRows(jdbc);
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
+    }
 
     @Test
     void theMessagesOfOneAlarmShareItsSubject() {

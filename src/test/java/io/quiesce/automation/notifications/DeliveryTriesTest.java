@@ -1,6 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import static io.quiesce.record.transcript.TestRows.migratedDatabase;
 import static io.quiesce.record.transcript.TestRows.notes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import io.quiesce.automation.notifications.message.NoticeRoute;
 import io.quiesce.automation.notifications.message.NoticeStage;
 import io.quiesce.automation.notifications.message.Notices;
 import io.quiesce.core.basics.DaemonThreads;
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.execution.engines.WorkSettings;
 import java.io.BufferedReader;
@@ -55,7 +55,7 @@ class DeliveryTriesTest {
     private static final Instant NOW = Notices.THREE.plusSeconds(60);
     private static final String GROUP = "quiesce.notices.groups.operator.";
 
-    private final DataSource database = migratedDatabase();
+    private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final NoticeRows rows = new NoticeRows(jdbc);
     private final Map<String, String> settings = new HashMap<>(Map.of("quiesce.notices.from", "quiesce@example.org"));
@@ -67,6 +67,10 @@ class DeliveryTriesTest {
     private volatile int status = 200;
     private volatile String retryAfter = "";
     private volatile String body = "";
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
+    }
 
     @BeforeEach
     void startServer() throws IOException {

@@ -1,6 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import static io.quiesce.record.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.automation.notifications.NoticeRows.QueuedNotice;
@@ -10,8 +9,10 @@ import io.quiesce.automation.notifications.message.NoticeKind;
 import io.quiesce.automation.notifications.message.NoticeRoute;
 import io.quiesce.automation.notifications.message.NoticeStage;
 import io.quiesce.automation.notifications.message.Notices;
+import io.quiesce.record.transcript.TestRows;
 import java.time.Instant;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,10 +24,14 @@ class NoticeRowsTest {
     private static final Notice ENDED = Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off");
     private static final Instant NOW = Notices.THREE.plusSeconds(60);
 
-    private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
+    private final JdbcClient jdbc = JdbcClient.create(database());
     private final MatterRows matters = new MatterRows(jdbc);
     private final NoticeRows rows = new NoticeRows(jdbc);
     private Matter matter;
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
+    }
 
     @BeforeEach
     void aRunHasEnded() {

@@ -3,7 +3,6 @@ package io.quiesce.automation.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.TestRows;
-import io.quiesce.run.lease.PlansInMemory;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,7 +17,11 @@ class PowerFailureRowsTest {
     private static final Instant FIRST = Instant.parse("2026-03-14T03:00:00Z");
     private static final long HOUR = 3600;
 
-    private final JdbcClient jdbc = JdbcClient.create(PlansInMemory.database());
+    private final JdbcClient jdbc = JdbcClient.create(database());
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
+    }
 
     @Test
     void aFailureLastsUntilSixHoursAfterItsLastReport() {

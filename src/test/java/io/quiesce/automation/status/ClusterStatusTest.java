@@ -9,12 +9,13 @@ import io.quiesce.core.facts.ClusterState;
 import io.quiesce.record.transcript.TestRows;
 import java.time.Instant;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class ClusterStatusTest {
 
-    private final JdbcClient jdbc = JdbcClient.create(TestRows.migratedDatabase());
+    private final JdbcClient jdbc = JdbcClient.create(database());
     private final ClusterStatus status = new ClusterStatus(jdbc);
     private final StatusQueue queue = new StatusQueue(jdbc);
 
@@ -29,6 +30,10 @@ class ClusterStatusTest {
     private Instant since() {
         ClusterState latest = status.latest("c").orElseThrow();
         return latest.since(latest.checks().get(0));
+    }
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
     }
 
     @Test

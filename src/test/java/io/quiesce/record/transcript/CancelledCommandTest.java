@@ -18,10 +18,14 @@ class CancelledCommandTest {
 
     private static final Target NODE = new Target("c", "n");
 
-    private final DataSource database = TestRows.migratedDatabase();
+    private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
             TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
+    }
 
     @ParameterizedTest
     @CsvSource({"true, cancelled by Quiesce; its effect is unknown", "false, no answer within 1916 ms"})

@@ -1,6 +1,5 @@
 package io.quiesce.record.transcript;
 
-import static io.quiesce.record.transcript.TestRows.migratedDatabase;
 import static io.quiesce.record.transcript.TestRows.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +19,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 class CommandWordsTest {
 
-    private final DataSource database = migratedDatabase();
+    private final DataSource database = database();
     private final DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final ScriptedCommandRunner nodes =
@@ -44,6 +43,10 @@ class CommandWordsTest {
         while (words.indexBatch()) {
             // each call reads one batch
         }
+    }
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
     }
 
     @Test

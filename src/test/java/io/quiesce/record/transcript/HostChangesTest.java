@@ -26,7 +26,7 @@ class HostChangesTest {
     private static final CommandResult DONE = new Exited(0, Output.of("what the host printed"), Output.EMPTY);
     private static final CommandResult UNREACHED = new NotStarted(Reason.BROKEN, "no connection");
 
-    private final DataSource database = TestRows.migratedDatabase();
+    private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
             TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
@@ -42,6 +42,10 @@ class HostChangesTest {
 
     private List<AuditEntry> events() {
         return AuditInMemory.entries(jdbc);
+    }
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.quiesce.record.transcript;
 
-import static io.quiesce.record.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -23,7 +23,7 @@ class SeenNodesTest {
 
     private static final Target NODE = new Target("ovs", "m1");
 
-    private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
+    private final JdbcClient jdbc = JdbcClient.create(database());
     private final SeenNodes seen =
             new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T03:00:00Z"), ZoneOffset.UTC));
 
@@ -34,6 +34,10 @@ class SeenNodesTest {
 
     private List<NodePresence> presence() {
         return seen.all().stream().map(LastSighting::presence).toList();
+    }
+
+    DataSource database() {
+        return TestRows.migratedDatabase();
     }
 
     @Test

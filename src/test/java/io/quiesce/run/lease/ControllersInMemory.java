@@ -16,7 +16,7 @@ public final class ControllersInMemory {
     private final JdbcClient jdbc;
     private final Transcript transcript;
 
-    ControllersInMemory(DataSource database) {
+    public ControllersInMemory(DataSource database) {
         this.database = database;
         jdbc = JdbcClient.create(database);
         transcript = PlansInMemory.transcript(database, Clock.systemUTC());

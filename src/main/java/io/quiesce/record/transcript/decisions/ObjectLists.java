@@ -1,12 +1,14 @@
 package io.quiesce.record.transcript.decisions;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.database.RecordMapper;
+import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -17,13 +19,17 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ObjectLists {
 
-    private final JdbcClient jdbc;
+    private static final RowMapper<ObjectList> MAPPER = RecordMapper.of(
+            ObjectList.class,
+            Map.of("objects", json -> List.of(Json.read("a list of objects", json, ListedObject[].class))));
+
+    private final SqlClient database;
 
     /** A list, and the bean of the step that made it. */
     public record ObjectList(String step, List<ListedObject> objects) {}
 
     public ObjectLists(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /** Returns the list of this name in a process instance. */
@@ -46,9 +52,7 @@ public final class ObjectLists {
                 select ?, ?, ?, root_id, instance_id, bean from work where id = ?""";
         List<ListedObject> dated =
                 before.map(earlier -> dated(objects, earlier.objects(), now)).orElse(objects);
-        jdbc.sql(sql)
-                .params(Json.write(dated), now.atOffset(ZoneOffset.UTC), name, workId)
-                .update();
+        database.update(sql, Json.write(dated), now, name, workId);
     }
 
     private static List<ListedObject> dated(List<ListedObject> objects, List<ListedObject> before, Instant now) {
@@ -61,11 +65,6 @@ public final class ObjectLists {
 
     private Optional<ObjectList> find(String condition, Object... values) {
         String sql = "select step, objects from object_list where %s order by changed_at desc fetch first 1 rows only";
-        return jdbc.sql(sql.formatted(condition))
-                .params(values)
-                .query((row, index) -> new ObjectList(
-                        row.getString("step"),
-                        List.of(Json.read("a list of objects", row.getString("objects"), ListedObject[].class))))
-                .optional();
+        return database.sql(sql.formatted(condition), values).optional(MAPPER);
     }
 }

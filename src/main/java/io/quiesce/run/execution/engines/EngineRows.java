@@ -1,5 +1,6 @@
 package io.quiesce.run.execution.engines;
 
+import io.quiesce.core.database.SqlClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,10 +12,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 public final class EngineRows {
 
-    private final JdbcClient jdbc;
+    private final SqlClient database;
 
     EngineRows(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+        this.database = new SqlClient(jdbc);
     }
 
     /**
@@ -27,7 +28,7 @@ public final class EngineRows {
 
     Optional<SignOfLife> of(String name) {
         String sql = "select incarnation, place, heartbeat from engine where name = ?";
-        return jdbc.sql(sql).param(name).query(SignOfLife.class).optional();
+        return database.sql(sql, name).optional(SignOfLife.class);
     }
 
     /** Registers this incarnation under the name, which locks out any earlier incarnation. */
@@ -37,24 +38,24 @@ public final class EngineRows {
                 update engine set incarnation = ?, place = ?, entered_at = current_timestamp,
                     heartbeat = current_timestamp
                 where name = ?""";
-        if (jdbc.sql(update).params(incarnation, place, name).update() == 0) {
+        if (database.update(update, incarnation, place, name) == 0) {
             String insert =
                     """
                     insert into engine (name, incarnation, place, entered_at, heartbeat)
                     values (?, ?, ?, current_timestamp, current_timestamp)""";
-            jdbc.sql(insert).params(name, incarnation, place).update();
+            database.update(insert, name, incarnation, place);
         }
     }
 
     /** Records a heartbeat. Returns false if another incarnation has taken the name. */
     boolean beat(String name, String incarnation) {
         String sql = "update engine set heartbeat = current_timestamp where name = ? and incarnation = ?";
-        return jdbc.sql(sql).params(name, incarnation).update() == 1;
+        return database.update(sql, name, incarnation) == 1;
     }
 
     void leave(String name, String incarnation) {
         String sql = "delete from engine where name = ? and incarnation = ?";
-        jdbc.sql(sql).params(name, incarnation).update();
+        database.update(sql, name, incarnation);
     }
 
     /** Returns an SQL expression for a time in the past, valid in both H2 and PostgreSQL. */

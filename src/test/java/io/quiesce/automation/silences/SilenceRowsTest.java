@@ -1,0 +1,34 @@
+package io.quiesce.automation.silences;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.support.StoreFixture;
+import org.junit.jupiter.api.Test;
+
+class SilenceRowsTest extends StoreFixture {
+
+    private final SilenceRows rows = new SilenceRows(jdbc);
+
+    @Test
+    void aSilencePassesFromRunToRun() {
+        assertThat(rows.want("east", "n1", "first", NOW)).isTrue();
+        assertThat(rows.want("east", "n1", "second", NOW)).isTrue();
+        Silence read = rows.all().get(0);
+        assertThat(rows.claim(read)).isTrue();
+        rows.keep(read, "third", "s1", at(9), true);
+
+        assertThat(rows.all()).containsExactly(new Silence("east", "n1", "third", "s1", at(9), true, 2));
+        assertThat(rows.noteFailure("third")).isTrue();
+
+        rows.remove(rows.all().get(0));
+        assertThat(rows.all()).isEmpty();
+    }
+
+    @Test
+    void aRunWithAQuestionWaits() {
+        createEngineTables();
+        openTask();
+
+        assertThat(rows.runsThatWait()).containsExactly("run");
+    }
+}

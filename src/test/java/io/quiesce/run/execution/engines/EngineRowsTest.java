@@ -1,0 +1,23 @@
+package io.quiesce.run.execution.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quiesce.support.StoreFixture;
+import org.junit.jupiter.api.Test;
+
+class EngineRowsTest extends StoreFixture {
+
+    @Test
+    void aNewIncarnationLocksOutTheOldOne() {
+        EngineRows rows = new EngineRows(jdbc);
+        rows.enter("one", "old", "here");
+        rows.enter("one", "new", "there");
+        rows.leave("one", "old");
+
+        assertThat(rows.beat("one", "old")).isFalse();
+        assertThat(rows.of("one").stream())
+                .extracting(EngineRows.SignOfLife::incarnation, EngineRows.SignOfLife::place)
+                .containsExactly(tuple("new", "there"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.quiesce.runbooks.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.support.StoreFixture;
+import org.junit.jupiter.api.Test;
+
+class DeploymentStoresTest extends StoreFixture {
+
+    private final DeployedRunbooks runbooks = new DeployedRunbooks(jdbc);
+
+    @Test
+    void storesDigestsByTheirSource() {
+        runbooks.keep(Door.WATCHED, "reboot", new Digests("files", "content"));
+        runbooks.forget(Door.SHIPPED, "reboot");
+
+        assertThat(runbooks.locked(Door.WATCHED, "reboot")).contains(new Digests("files", "content"));
+    }
+
+    @Test
+    void findsTheLatestVersion() {
+        createEngineTables();
+        insert("ACT_RE_PROCDEF", "ID_, KEY_, NAME_, VERSION_, DEPLOYMENT_ID_", "p1", "ceph-reboot", "Reboot", 3, "d1");
+        insert("ACT_RE_DEPLOYMENT", "ID_, SOURCE_, DEPLOY_TIME_", "d1", "modeler", NOW);
+
+        assertThat(runbooks.deploymentOfLatestVersion("ceph-reboot")).contains("d1");
+        assertThat(runbooks.latestVersionsOf("ceph")).containsExactly("p1");
+        assertThat(runbooks.startableIds()).containsExactly("ceph-reboot");
+        assertThat(new VersionHistory(jdbc, null).findCurrent("ceph-reboot"))
+                .contains(new DeployedVersion("p1", "ceph-reboot", "Reboot", 3, "d1", NOW, "modeler", ""));
+    }
+
+    @Test
+    void recordsWhoDeletedAHistory() {
+        createEngineTables();
+        insert("ACT_HI_PROCINST", "ID_, PROC_DEF_KEY_, BUSINESS_KEY_, START_USER_ID_", "run", "reboot", "east", "olga");
+        insert("ACT_HI_ACTINST", "ROOT_PROC_INST_ID_, CALL_PROC_INST_ID_, ACT_NAME_", "run", "phase", "Flush");
+        insert("deleted_history", "root_id", "other");
+        DeletedHistory deleted = new DeletedHistory(jdbc, clock, audit);
+        deleted.record("run", "bob");
+        deleted.removeOperationLog("run");
+
+        assertThat(deleted.of("run"))
+                .containsExactly(new DeletedInstance("run", "run", "reboot", "east", "olga", "bob", NOW));
+        assertThat(deleted.of("other")).extracting(DeletedInstance::instanceId).containsExactly("instance_id");
+        assertThat(deleted.phasesOf("run")).containsExactly("The history of the phase 'Flush' was deleted.");
+    }
+}
